@@ -9,11 +9,13 @@ import sensornet.sensor.SilentSensor;
 /**
  * The parsed response of {@code /status}. A field that the peer omits becomes an empty string, 0, or a null {@link Number}.
  *
+ * @param overdue the members that have missed a heartbeat, but have not timed out yet
  * @param valueless the peer's sensors that have given no value since it started
  */
 @Internal
-public record PeerStatus(Self peer, View view, Log log, Load load, List<String> missing, List<SilentSensor> valueless,
-        List<String> warnings, List<String> hints, Election lastElection, List<SensorStatus> sensors, long sensorCount) {
+public record PeerStatus(Self peer, View view, Log log, Load load, List<String> missing, List<String> overdue,
+        List<SilentSensor> valueless, List<String> warnings, List<String> hints, Election lastElection, List<SensorStatus> sensors,
+        long sensorCount) {
 
     /**
      * The state of the answering peer itself.
@@ -62,8 +64,8 @@ public record PeerStatus(Self peer, View view, Log log, Load load, List<String> 
         Load load = new Load(status.object("rates").number("delivered_per_second_10s"), queues.number("outbox_readings"),
                 queues.number("window_bytes"), queues.number("disk_operations"));
         Election lastElection = election(status.object("last_election"), self.id().equals(itsView.leader()));
-        return new PeerStatus(self, itsView, itsLog, load, status.texts("missing"), status.each("silent_sensors", PeerStatus::silentSensor),
-                status.texts("warnings"), status.texts("hints"), lastElection,
+        return new PeerStatus(self, itsView, itsLog, load, status.texts("missing"), status.texts("overdue"),
+                status.each("silent_sensors", PeerStatus::silentSensor), status.texts("warnings"), status.texts("hints"), lastElection,
                 status.each("sensors", SensorStatus::read), status.whole("sensor_count"));
     }
 

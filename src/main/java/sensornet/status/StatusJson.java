@@ -50,6 +50,7 @@ public final class StatusJson {
     public static String write(StatusSource source, String http, String version, List<Last> sensors, int limit, Catalog catalog) {
         JsonWriter json = members(source.snapshot(), http, version, sensors, limit, catalog, source.shared());
         strings(json, "hints", source.hints());
+        strings(json, "overdue", source.overdue());
         return json.endObject().toString();
     }
 

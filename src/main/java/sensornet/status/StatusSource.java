@@ -131,6 +131,11 @@ public final class StatusSource {
         }
     }
 
+    /** Returns the ids of the hosts that this peer monitors, and whose heartbeat is overdue. */
+    List<String> overdue() {
+        return silences().entrySet().stream().filter(each -> each.getValue().isOverdue()).map(each -> each.getKey().id()).sorted().toList();
+    }
+
     ElectionTrace.Election election() {
         synchronized (protocol.group()) {
             return timeline.election();

@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -25,6 +26,28 @@ class PauseIT {
     @Test
     void aMemberPausedBeyondTheTimeoutComesBackWithAllItsReadings() throws IOException {
         pauseOneOfThree(false);
+    }
+
+    @Test
+    void statusNamesAFrozenHostAsOverdueUntilItAnswersAgain() {
+        List<String> patient = List.of("--sensor", "stdin", "--join-timeout", "500ms", "--heartbeat-interval", "300ms",
+                "--heartbeat-timeout", "5m");
+        List<PeerProcess> two = List.of("p1", "p2").stream().map(id -> peers.startPlain(id, patient)).toList();
+        Peers.awaitOneGroup(two);
+        for (PeerProcess frozen : two) {
+            PeerProcess other = Peers.without(two, frozen).get(0);
+            frozen.pause();
+            Await.until("status names the host", () -> status(other).contains("The heartbeat of " + frozen.id() + " is overdue."));
+            assertThat(status(other)).contains("New readings wait").doesNotContain("All is well");
+            frozen.resume();
+            Await.until("all is well", () -> status(other).contains("All is well."));
+        }
+    }
+
+    private String status(PeerProcess peer) {
+        Jar.Ended status = peers.ask(peer, "status");
+        assertEquals(0, status.code(), status.toString());
+        return status.out();
     }
 
     private void pauseOneOfThree(boolean theLeader) throws IOException {

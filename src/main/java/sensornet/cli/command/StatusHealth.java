@@ -3,6 +3,7 @@ package sensornet.cli.command;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import sensornet.cli.Table;
 import sensornet.client.AlarmStatus;
 import sensornet.client.Answer;
 import sensornet.client.HttpText;
@@ -53,7 +54,7 @@ record StatusHealth(List<PeerStatus> peers, AlarmStatus alarms) {
 
     /** @param board detailed lines that replace the findings about alarms, silent sensors and snoozes; "" if there are none */
     String lines(FindingList findings, String board) {
-        StringBuilder text = new StringBuilder(findings.verdict()).append('\n').append(board);
+        StringBuilder text = new StringBuilder(verdict(findings)).append('\n').append(board);
         List<String> missing = missing();
         if (!missing.isEmpty()) {
             AlarmTables.line(text, "failed and still missing: " + String.join(", ", missing), true);
@@ -71,6 +72,17 @@ record StatusHealth(List<PeerStatus> peers, AlarmStatus alarms) {
             AlarmTables.line(text, "and " + (rest.size() - MAX_LINES) + " more findings: see doctor", false);
         }
         return text.toString();
+    }
+
+    /** An overdue host is not a finding, since it either answers or is removed within seconds. But all is not well meanwhile. */
+    private String verdict(FindingList findings) {
+        List<String> overdue = peers.stream().flatMap(peer -> peer.overdue().stream()).distinct().sorted().toList();
+        if (overdue.isEmpty()) {
+            return findings.verdict();
+        }
+        String waiting = Table.printable("The heartbeat of " + String.join(", ", overdue) + " is overdue.")
+                + " New readings wait until it arrives or times out.";
+        return findings.isWell() ? waiting : findings.verdict() + " " + waiting;
     }
 
     private List<String> views() {
