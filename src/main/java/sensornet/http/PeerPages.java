@@ -105,7 +105,8 @@ public final class PeerPages {
         if (alarms != null) {
             AlarmRoutes.serve(front, alarms, sources.catalog(), sensors::measuredLive);
         }
-        front.serve("/readings", new ReadingsHandler(sources.feed(), history, sensors, () -> status.snapshot().isInView(), System::nanoTime));
+        front.serve("/readings", new ReadingsHandler(sources.feed(), history, sensors, sources.catalog(),
+                () -> status.snapshot().isInView(), System::nanoTime));
         HistoryQuestions questions = new HistoryQuestions();
         ToLongFunction<String> silenceLimits = alarms == null ? id -> 0 : alarms::silenceLimit;
         front.serve("/query", new QueryHandler(history, questions, sources.catalog(), silenceLimits));

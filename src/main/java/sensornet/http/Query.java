@@ -13,7 +13,7 @@ import java.util.Map;
 final class Query {
     private static final int MOST_SHOWN = 40;
     /** Libraries of browsers add the first to get past caches; the second is for {@link HttpGate}. */
-    private static final List<String> EVERYWHERE = List.of("_", "token");
+    static final List<String> EVERYWHERE = List.of("_", "token");
 
     /** Answered with status 400 and its message: one line that names the parameter. */
     static final class Refused extends IOException {
@@ -48,7 +48,7 @@ final class Query {
         }
     }
 
-    private static String shown(String text) {
+    static String shown(String text) {
         String printable = text.replaceAll("\\p{C}", "?");
         return printable.length() > MOST_SHOWN ? printable.substring(0, MOST_SHOWN) + "..." : printable;
     }

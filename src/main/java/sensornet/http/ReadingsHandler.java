@@ -16,8 +16,10 @@ import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import sensornet.catalog.Catalog;
 import sensornet.client.ReadingFeed;
 import sensornet.export.RowFilter;
 import sensornet.export.RowFormat;
@@ -31,6 +33,7 @@ import sensornet.internal.revision.Revision;
 import sensornet.internal.series.UndoneImports;
 import sensornet.journal.Positions;
 import sensornet.model.ViewId;
+import sensornet.query.CsvReadings;
 import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
 import sensornet.query.SensorTable.Last;
@@ -65,6 +68,7 @@ final class ReadingsHandler implements HttpHandler {
     private final RecordFeed feed;
     private final SensorHistory history;
     private final SensorTable sensors;
+    private final Supplier<Catalog> catalog;
     private final BooleanSupplier inView;
     private final LongSupplier nanos;
     private final Semaphore streams = new Semaphore(MOST_STREAMS);
@@ -73,7 +77,7 @@ final class ReadingsHandler implements HttpHandler {
     /** The parameters of a client's request. */
     private record Wanted(boolean anywhere, long from, String after, long limit, boolean follow, boolean identity,
                           boolean batches, RowFormat format, RowFilter filter) {
-        static Wanted of(HttpExchange exchange) throws Query.Refused {
+        static Wanted of(HttpExchange exchange, SensorChoice sensors) throws IOException {
             Query query = new Query(exchange, "from", "after", "identity", "limit", "follow", "format", "sensor", "since", "until", "quantity");
             RowFormat format = RowFormat.named(query.text("format", "csv"));
             if (format == null) {
@@ -92,7 +96,8 @@ final class ReadingsHandler implements HttpHandler {
             try {
                 return new Wanted(after == null && !query.has("from"), query.number("from", 1, 1), after,
                         query.number("limit", Long.MAX_VALUE, 0), query.flag("follow"), identity, batches, format,
-                        RowFilter.parse(query.all("sensor"), query.text("since", null), query.text("until", null), query.all("quantity")));
+                        RowFilter.parse(sensors.ids(query.all("sensor")), query.text("since", null), query.text("until", null),
+                                query.all("quantity")));
             } catch (IllegalArgumentException e) {
                 throw new Query.Refused(e.getMessage());
             }
@@ -100,7 +105,9 @@ final class ReadingsHandler implements HttpHandler {
     }
 
     /** @param inView whether this peer is in a view, so that its record is complete */
-    ReadingsHandler(RecordFeed feed, SensorHistory history, SensorTable sensors, BooleanSupplier inView, LongSupplier nanos) {
+    ReadingsHandler(RecordFeed feed, SensorHistory history, SensorTable sensors, Supplier<Catalog> catalog, BooleanSupplier inView,
+            LongSupplier nanos) {
+        this.catalog = catalog;
         this.feed = feed;
         this.history = history;
         this.sensors = sensors;
@@ -110,7 +117,7 @@ final class ReadingsHandler implements HttpHandler {
 
     @Override
     public void handle(HttpExchange exchange) throws IOException {
-        Wanted wanted = Wanted.of(exchange);
+        Wanted wanted = Wanted.of(exchange, new SensorChoice(catalog.get(), new CsvReadings(history)));
         Semaphore places = wanted.follow ? streams : others;
         if (!places.tryAcquire()) {
             Answers.text(exchange, 503, "more than " + (wanted.follow ? MOST_STREAMS : MOST_OTHERS) + " streams at a time: close one, or use another peer\n");

@@ -1,6 +1,7 @@
 package sensornet.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static sensornet.feed.TestRecord.payload;
@@ -17,14 +18,17 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import sensornet.base.Counters;
+import sensornet.catalog.Catalog;
 import sensornet.cli.command.TailCommand;
 import sensornet.client.HttpText;
 import sensornet.feed.RecordFeed;
@@ -40,6 +44,7 @@ class ReadingsOutputTest {
     Path directory;
 
     private final AtomicLong batches = new AtomicLong();
+    private volatile Catalog catalog = Catalog.EMPTY;
     private TestRecord record;
     private RecordFeed feed;
     private HttpFront front;
@@ -51,7 +56,7 @@ class ReadingsOutputTest {
         feed.add(table);
         front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters());
         // The handler looks at its clock once or twice for each batch that it reads.
-        front.serve("/readings", new ReadingsHandler(feed, record.history(), table, () -> true, batches::incrementAndGet));
+        front.serve("/readings", new ReadingsHandler(feed, record.history(), table, () -> catalog, () -> true, batches::incrementAndGet));
         front.serve("/", exchange -> Answers.text(exchange, 404, "no such route\n")); // tail asks for the names of sensors
         front.start();
     }
@@ -94,6 +99,36 @@ class ReadingsOutputTest {
         }
         String header = ",origin,n,position,a_first,battery_ok,co2_ppm,lux,";
         assertEquals(recorded("output.txt").replace(header + "n,position,", header + "q_n,q_position,"), now.toString());
+    }
+
+    private List<String> sensorsOfRows(String parameter) throws IOException {
+        return get("/readings?sensor=" + parameter).lines().skip(1).map(row -> row.split(",")[2]).toList();
+    }
+
+    @Test
+    void nameSelectsItsIdsButAnExistingIdSelectsOnlyItsOwnRows() throws Exception {
+        serve();
+        catalog = new Catalog(Map.of("a", "Cold room", "b", "Cold room", "c", "d"), List.of(), List.of());
+        for (String id : List.of("a", "b", "c", "d")) {
+            record.commit(payload(id, 0, "1||"));
+        }
+        assertEquals(List.of("a", "b"), sensorsOfRows("Cold+room"));
+        assertEquals(List.of("a"), sensorsOfRows("a"));
+        assertEquals(List.of("d"), sensorsOfRows("d"));
+        assertEquals(List.of(), sensorsOfRows("unknown"));
+        assertThatIOException().isThrownBy(() -> sensorsOfRows("Warm+room")).withMessageContaining("400");
+    }
+
+    @Test
+    @Timeout(60)
+    void nameThatLaterAppearsAsAnIdSelectsThoseRowsToo() throws Exception {
+        serve();
+        catalog = new Catalog(Map.of("a", "Attic"), List.of(), List.of());
+        record.commit(payload("a", 0, "1||"));
+        try (InputStream in = URI.create("http://" + front.address() + "/readings?sensor=Attic&follow&limit=2").toURL().openStream()) {
+            record.commit(payload("Attic", 0, "2||"));
+            assertThat(new String(in.readAllBytes(), StandardCharsets.US_ASCII)).contains(",a,1,", ",Attic,2,");
+        }
     }
 
     @Test

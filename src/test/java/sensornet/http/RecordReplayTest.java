@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.base.Counters;
+import sensornet.catalog.Catalog;
 import sensornet.client.HttpText;
 import sensornet.client.ReadingProgress;
 import sensornet.feed.CommittedReading;
@@ -141,7 +142,7 @@ class RecordReplayTest implements StoreEvents {
         SensorHistory history = new SensorHistory(dir);
         CsvReadings files = new CsvReadings(history);
         return new ReadingsHandler(new RecordFeed(dir, this::views, delivered, files), history,
-                new SensorTable(files, () -> { }), inView, nanos);
+                new SensorTable(files, () -> { }), () -> Catalog.EMPTY, inView, nanos);
     }
 
     private TreeSet<String> readAll(int most, boolean reconnects) throws IOException {
