@@ -48,20 +48,21 @@ public final class AlarmRoutes {
         front.serve("/alarms/history", routes::history);
         front.serve("/alarms/try", routes::trial);
         front.serve("/alarms/suggest", routes::suggest);
-        front.serveChange("/alarms/add", request -> routes.put(request, null, request.text("rule")));
-        front.serveChange("/alarms/edit", request -> routes.put(request, request.text("rule"), request.text("to")));
-        front.serveChange("/alarms/edit/sensor", routes::putForOne);
-        front.serveChange("/alarms/remove", request -> {
+        front.serveChange("/alarms/add", List.of("rule", "unit"), request -> routes.put(request, null, request.text("rule")));
+        front.serveChange("/alarms/edit", List.of("rule", "to", "unit"),
+                request -> routes.put(request, request.text("rule"), request.text("to")));
+        front.serveChange("/alarms/edit/sensor", List.of("rule", "to", "sensor", "unit"), routes::putForOne);
+        front.serveChange("/alarms/remove", List.of("rule"), request -> {
             String rule = request.text("rule");
             return routes.change(request, (desk, now) -> desk.remove(rule, now));
         });
-        front.serveChange("/alarms/ack", request -> {
+        front.serveChange("/alarms/ack", List.of("sensor", "comment", "value"), request -> {
             String subject = request.text("sensor");
             String comment = request.text("comment", "");
             double shown = parseShownValue(request.text("value", "NaN"));
             return routes.change(request, (desk, now) -> desk.acknowledge(subject, comment, shown, now));
         });
-        front.serveChange("/alarms/snooze", request -> {
+        front.serveChange("/alarms/snooze", List.of("sensor", "for", "comment", "sensor_only"), request -> {
             String subject = request.text("sensor");
             String length = request.text("for");
             String comment = request.text("comment", "");
@@ -71,19 +72,19 @@ public final class AlarmRoutes {
             return routes.change(request, (desk, now) -> desk.snooze(subject, length, comment, now));
         });
         // This is a separate route because an older release would ignore an extra JSON member and create a plain snooze.
-        front.serveChange("/alarms/defrost", request -> {
+        front.serveChange("/alarms/defrost", List.of("sensor", "for", "comment", "sensor_only"), request -> {
             String sensors = request.text("sensor");
             String length = request.text("for");
             String comment = request.text("comment", "");
             return routes.change(request, (desk, now) -> desk.defrost(sensors, length, comment, now));
         });
         front.serveChange("/alarms/test", request -> AlarmJson.receipts(alarms.test(request.author(), request.text("to", ""))));
-        front.serveChange("/retire", request -> {
+        front.serveChange("/retire", List.of("host", "undo"), request -> {
             String host = request.text("host");
             boolean undo = request.flag("undo");
             return routes.change(request, (desk, now) -> desk.retire(host, undo, now));
         });
-        front.serveChange("/retire/sensor", request -> {
+        front.serveChange("/retire/sensor", List.of("sensor", "undo"), request -> {
             String sensor = request.text("sensor");
             boolean undo = request.flag("undo");
             return routes.change(request, (desk, now) -> desk.retireSensor(sensor, undo, now));

@@ -48,7 +48,7 @@ final class CalibrationRoutes {
 
     void serve(HttpFront front) {
         front.serve("/calibrations", this::list);
-        front.serveChange("/calibrate", request -> {
+        front.serveChange("/calibrate", List.of("sensor", "offset", "due", "certificate", "undo"), request -> {
             try {
                 return new JsonWriter().beginObject().member("text", calibrate(request)).endObject().toString();
             } catch (IllegalArgumentException e) {

@@ -61,18 +61,22 @@ public final class CatalogRoutes {
             AlarmService alarms) {
         CatalogRoutes routes = new CatalogRoutes(catalog, logbook, sensors, history, alarms);
         front.serve("/catalog", routes::all);
-        front.serveChange("/name", r -> routes.changeChecked(r, desk -> new Separation(catalog.get(), sensors.sensors())
-                .keepTexts(r.flag("undo") ? desk.removeName(r.text("sensor")) : desk.name(r.text("sensor"), r.text("name")))));
-        front.serveChange("/place", r -> routes.change(r, desk -> desk.place(r.text("pattern"), r.flag("undo") ? null : r.text("place"))));
-        front.serveChange("/instruct", r -> routes.change(r,
+        front.serveChange("/name", List.of("sensor", "name", "undo"),
+                r -> routes.changeChecked(r, desk -> new Separation(catalog.get(), sensors.sensors())
+                        .keepTexts(r.flag("undo") ? desk.removeName(r.text("sensor")) : desk.name(r.text("sensor"), r.text("name")))));
+        front.serveChange("/place", List.of("pattern", "place", "undo"),
+                r -> routes.change(r, desk -> desk.place(r.text("pattern"), r.flag("undo") ? null : r.text("place"))));
+        front.serveChange("/instruct", List.of("sensor", "text", "undo"), r -> routes.change(r,
                 desk -> desk.instruct(r.text("sensor"), r.flag("undo") ? null : r.text("text"))));
-        front.serveChange("/set", r -> routes.change(r, desk -> desk.set(r.text("setting"), r.flag("undo") ? null : r.text("value"))));
-        front.serveChange("/hide", r -> routes.changeChecked(r, desk -> r.flag("undo") ? desk.show(r.text("pattern"))
-                : desk.hide(r.text("pattern"), r.flag("stop_recording"))));
-        front.serveChange("/note", r -> routes.change(r, desk -> r.flag("undo")
-                ? desk.removeNote(r.text("sensor"), r.text("text", ""), time(r, "from"), time(r, "to"))
-                : desk.note(r.text("sensor"), r.text("text"), time(r, "from"), time(r, "to"), r.flag("exclude"),
-                        Instant.now().getEpochSecond() * 1_000)));
+        front.serveChange("/set", List.of("setting", "value", "undo"),
+                r -> routes.change(r, desk -> desk.set(r.text("setting"), r.flag("undo") ? null : r.text("value"))));
+        front.serveChange("/hide", List.of("pattern", "stop_recording", "undo"), r -> routes.changeChecked(r,
+                desk -> r.flag("undo") ? desk.show(r.text("pattern")) : desk.hide(r.text("pattern"), r.flag("stop_recording"))));
+        front.serveChange("/note", List.of("sensor", "text", "from", "to", "exclude", "undo", "answer_zone"),
+                r -> routes.change(r, desk -> r.flag("undo")
+                        ? desk.removeNote(r.text("sensor"), r.text("text", ""), time(r, "from"), time(r, "to"))
+                        : desk.note(r.text("sensor"), r.text("text"), time(r, "from"), time(r, "to"), r.flag("exclude"),
+                                Instant.now().getEpochSecond() * 1_000)));
     }
 
     private static Long time(ChangeRequest request, String name) throws ChangeRefused {

@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import sensornet.base.Internal;
 import sensornet.client.HttpText;
 import sensornet.json.JsonReader;
@@ -21,11 +24,17 @@ public final class ChangeRequest {
 
     private final String author;
     private final byte[] body;
+    private final String rawQuery;
     private Map<?, ?> members;
 
     public ChangeRequest(String author, byte[] body) {
+        this(author, body, "");
+    }
+
+    private ChangeRequest(String author, byte[] body, String rawQuery) {
         this.author = author;
         this.body = body;
+        this.rawQuery = rawQuery;
     }
 
     static ChangeRequest read(HttpExchange exchange, InetAddress client) throws IOException {
@@ -33,7 +42,7 @@ public final class ChangeRequest {
         if (body.length > MAX_BODY) {
             throw new ChangeRefused(413, "the request is larger than " + (MAX_BODY >> 20) + " MiB: send less at a time");
         }
-        return new ChangeRequest(author(exchange, client), body);
+        return new ChangeRequest(author(exchange, client), body, Objects.toString(exchange.getRequestURI().getRawQuery(), ""));
     }
 
     private static String author(HttpExchange exchange, InetAddress client) throws ChangeRefused {
@@ -89,6 +98,20 @@ public final class ChangeRequest {
             throw new ChangeRefused(400, "the JSON member " + name + " must be true or false");
         }
         return Boolean.TRUE.equals(value);
+    }
+
+    /** Returns the names of the URL's parameters, without decoding them. */
+    List<String> parameterNames() {
+        return Stream.of(rawQuery.split("&")).map(part -> part.split("=", 2)[0]).filter(name -> !name.isEmpty()).distinct().toList();
+    }
+
+    /** Returns no names if the body is not a JSON object, since a route without members accepts any body. */
+    List<String> memberNames() {
+        try {
+            return members().keySet().stream().map(String::valueOf).toList();
+        } catch (ChangeRefused notAnObject) {
+            return List.of();
+        }
     }
 
     private Map<?, ?> members() throws ChangeRefused {

@@ -201,6 +201,11 @@ public final class HttpFront implements AutoCloseable {
         changes.put(path, change);
     }
 
+    /** Adds a POST route whose JSON body has these members. Its response warns of any others. */
+    void serveChange(String path, List<String> members, Change change) {
+        serveChange(path, new UnknownMembers(members, change));
+    }
+
     /** Sets the token that every POST needs. Without one, all are refused. */
     public void allowChanges(HttpToken token) {
         gate.allowChanges(token);

@@ -32,7 +32,7 @@ public final class ImportRoutes {
     static void serve(HttpFront http, ImportUndo imports, Logbook logbook) {
         serve(http, imports::answer, List.of(ImportDesk.CHECK, ImportDesk.DECLARE, ImportDesk.ROWS, ImportUndo.FINISH));
         http.serve(ImportUndo.LIST, exchange -> Answers.json(exchange, imports.list()));
-        http.serveChange(ImportUndo.UNDO, request -> {
+        http.serveChange(ImportUndo.UNDO, List.of("id"), request -> {
             LogbookChanges.awaitCatchUp(logbook);
             CompletableFuture<Logbook.Outcome> outcome = new CompletableFuture<>();
             try {

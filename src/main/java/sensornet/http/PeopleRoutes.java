@@ -24,6 +24,9 @@ import sensornet.summary.DrillBook;
  * can acknowledge alarms.
  */
 final class PeopleRoutes {
+    /** All routes accept these members, because {@code peer person} sends the same body to several of them. */
+    private static final List<String> MEMBERS = List.of("name", "after", "base", "new_code");
+
     private final PeopleDesk desk;
     private final Logbook logbook;
     private final AlarmService alarms;
@@ -46,11 +49,11 @@ final class PeopleRoutes {
 
     void serve(HttpFront front) {
         front.serve("/people", exchange -> Answers.json(exchange, list()));
-        front.serveChange("/people/add", guarded(r -> change(r, () -> desk.add(r.text("name"), delay(r), r.text("base", "")))));
-        front.serveChange("/people/set", guarded(r -> change(r, () -> set(r))));
-        front.serveChange("/people/remove", guarded(r -> change(r, () -> desk.remove(r.text("name")))));
-        front.serveChange("/people/show", guarded(r -> json(desk.show(r.text("name")))));
-        front.serveChange("/people/test", guarded(this::test));
+        front.serveChange("/people/add", MEMBERS, guarded(r -> change(r, () -> desk.add(r.text("name"), delay(r), r.text("base", "")))));
+        front.serveChange("/people/set", MEMBERS, guarded(r -> change(r, () -> set(r))));
+        front.serveChange("/people/remove", MEMBERS, guarded(r -> change(r, () -> desk.remove(r.text("name")))));
+        front.serveChange("/people/show", MEMBERS, guarded(r -> json(desk.show(r.text("name")))));
+        front.serveChange("/people/test", MEMBERS, guarded(this::test));
     }
 
     private Change guarded(Change change) {

@@ -41,13 +41,14 @@ final class ProbeRoutes {
 
     void serve(HttpFront front) {
         front.serve("/probes", this::list);
-        front.serveChange("/probes/add", r -> change(r,
+        front.serveChange("/probes/add", List.of("serial", "host", "as_new", "undo"), r -> change(r,
                 desk -> r.flag("undo") ? desk.takeBack() : desk.add(r.text("host"), r.flag("as_new"))));
-        front.serveChange("/probes/replace", r -> change(r,
+        front.serveChange("/probes/replace", List.of("serial", "host", "replaces", "undo"), r -> change(r,
                 desk -> r.flag("undo") ? desk.takeBack() : desk.replace(r.text("host"), r.text("replaces"))));
-        front.serveChange("/probes/ignore", r -> change(r,
+        front.serveChange("/probes/ignore", List.of("serial", "host", "undo"), r -> change(r,
                 desk -> r.flag("undo") ? desk.restore(ProbeState.IGNORED) : desk.ignore(r.text("host"))));
-        front.serveChange("/probes/remove", r -> change(r, desk -> r.flag("undo") ? desk.restore(ProbeState.REMOVED) : desk.remove()));
+        front.serveChange("/probes/remove", List.of("serial", "undo"),
+                r -> change(r, desk -> r.flag("undo") ? desk.restore(ProbeState.REMOVED) : desk.remove()));
     }
 
     private ProbeOffers offers() {

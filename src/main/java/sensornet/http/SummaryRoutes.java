@@ -2,6 +2,7 @@ package sensornet.http;
 
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import sensornet.catalog.CatalogDesk;
 import sensornet.json.JsonWriter;
@@ -32,13 +33,15 @@ final class SummaryRoutes {
     void serve(HttpFront front) {
         front.serve("/summary", exchange -> Answers.json(exchange, SummaryList.of(summaries.book(), System.currentTimeMillis()).json()));
         front.serve("/summary/text", this::text);
-        front.serveChange("/summary/add", r -> change(r, () -> summaries.add(r.text("schedule"))));
-        front.serveChange("/summary/remove", r -> change(r, () -> summaries.book().remove(r.text("schedule").replaceFirst("\\.0$", ""))));
-        front.serveChange("/summary/check", r -> change(r,
+        front.serveChange("/summary/add", List.of("schedule"), r -> change(r, () -> summaries.add(r.text("schedule"))));
+        front.serveChange("/summary/remove", List.of("schedule"),
+                r -> change(r, () -> summaries.book().remove(r.text("schedule").replaceFirst("\\.0$", ""))));
+        front.serveChange("/summary/check", List.of("by"), r -> change(r,
                 () -> SummaryBook.check(r.text("by", "").isBlank() ? r.author() : r.text("by"), System.currentTimeMillis())));
         front.serve("/drill", this::drill);
-        front.serveChange("/drill/set", r -> change(r, () -> summaries.drills().set(r.text("schedule"), System.currentTimeMillis())));
-        front.serveChange("/drill/off", r -> change(r, () -> summaries.drills().off()));
+        front.serveChange("/drill/set", List.of("schedule"),
+                r -> change(r, () -> summaries.drills().set(r.text("schedule"), System.currentTimeMillis())));
+        front.serveChange("/drill/off", List.of(), r -> change(r, () -> summaries.drills().off()));
     }
 
     private void drill(HttpExchange exchange) throws IOException {
