@@ -24,6 +24,7 @@ import sensornet.csvfile.CsvName;
 import sensornet.store.DataDirectory;
 import sensornet.store.Inspection;
 import sensornet.store.JournalCheck;
+import sensornet.store.log.PromiseFile;
 import sensornet.store.logbook.LogbookScan;
 
 /**
@@ -289,9 +290,18 @@ public final class DirectoryRecord {
             problem("the journal is damaged after sequence " + journal.last()
                     + "; starting the peer with --keep-data repairs it from the CSV files, or fetches the rest from other peers");
         } else if (journal.last() == 0 && rows > 0) {
-            remark = "there is no journal; starting the peer with --keep-data usually restores it from the CSV files,"
-                    + " but with --quorum or a full disk it moves the rows to the file orphaned-rows-1 and begins a new history";
+            remark = withoutJournal();
         }
+    }
+
+    /** Startup restores a journal only if the peer's promise file shows that it ran without a quorum. */
+    private String withoutJournal() {
+        if (Files.notExists(path.resolve(PromiseFile.NAME))) {
+            return "there is no journal,"
+                    + " so starting the peer with --keep-data moves the CSV rows to the file orphaned-rows-1 and begins a new history";
+        }
+        return "there is no journal; starting the peer with --keep-data usually restores it from the CSV files,"
+                + " but with --quorum or a full disk it moves the rows to the file orphaned-rows-1 and begins a new history";
     }
 
     /** Call at the end: the same values under other names are not the same. */

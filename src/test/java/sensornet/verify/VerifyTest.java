@@ -1,5 +1,6 @@
 package sensornet.verify;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -19,11 +20,18 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.Needs;
 import sensornet.base.file.FileChanges;
 import sensornet.csvfile.CsvHeader;
+import sensornet.model.History;
+import sensornet.model.Identity;
+import sensornet.model.ViewId;
 import sensornet.store.DataDirectory;
+import sensornet.store.Store;
 import sensornet.store.log.JournalSamples;
+import sensornet.store.log.PromiseFile;
 import sensornet.verify.Verify.Verdict;
 
 class VerifyTest {
@@ -105,7 +113,30 @@ class VerifyTest {
         assertTrue(problem.startsWith("the journal is damaged after sequence "), problem);
         Files.delete(file);
         assertTrue(verify(peer).identical());
-        assertTrue(verify(peer).found().get(0).remark().matches("there is no journal.* usually restores it .* --quorum .*"));
+        assertThat(verify(peer).found().get(0).remark()).startsWith("there is no journal");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void remarkOnAMissingJournalPredictsWhetherStartupRestoresIt(boolean hasPromise) throws Exception {
+        Path peer = stoppedPeer();
+        try (DataDirectory directory = DataDirectory.lock(peer)) {
+            new PromiseFile(directory.disk()).write(new ViewId(1, new Identity("p", 1)), History.FULL, 1, false);
+        }
+        Files.delete(peer.resolve("journal"));
+        if (!hasPromise) {
+            Files.delete(peer.resolve(PromiseFile.NAME));
+        }
+
+        String remark = verify(peer).found().get(0).remark();
+
+        assertThat(remark).contains(hasPromise ? "usually restores it" : "so starting the peer with --keep-data moves the CSV rows");
+        try (DataDirectory directory = DataDirectory.lock(peer)) {
+            Store store = new Store(directory.disk(), true, false, System::nanoTime, System::currentTimeMillis, null);
+            store.open();
+            store.close();
+        }
+        assertEquals(hasPromise, Files.notExists(peer.resolve("orphaned-rows-1")));
     }
 
     @Test
