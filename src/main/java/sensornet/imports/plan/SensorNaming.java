@@ -3,7 +3,6 @@ package sensornet.imports.plan;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +12,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.base.Checksum;
-import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.Title;
 import sensornet.imports.file.TextRecord;
 import sensornet.imports.file.UnreadableFile;
@@ -151,7 +149,7 @@ final class SensorNaming {
         // A repeated name may begin another export of the same logger, or it may alternate with an unnamed sensor.
         boolean isFrequent = 3 * column.filled() > table.rows();
         boolean sharesItsTime = breaks.timeStalls(new ColumnSurvey.Step(rows.get(0), rows.get(1)));
-        return !isFrequent && !sharesItsTime && !separatesValues(column, table.columns());
+        return !isFrequent && !sharesItsTime && !breaks.separatesValues(column, table.columns());
     }
 
     /**
@@ -175,7 +173,8 @@ final class SensorNaming {
     }
 
     private boolean mayNameJoinedLoggers(ColumnSurvey column) {
-        if (IdTitle.of(column) == IdTitle.NONE || column.distinct() < 2 || !hasHeadings(column)) {
+        boolean isSerial = column.title().is(Vocabulary.SERIAL) && !column.countsByOne();
+        if ((IdTitle.of(column) == IdTitle.NONE && !isSerial) || column.distinct() < 2 || !hasHeadings(column)) {
             return false;
         }
         return !isMeasured(column) || (column.isWholeNumbers() && isTitledAsDevice(column));
@@ -187,7 +186,8 @@ final class SensorNaming {
 
     /** Whether the title is that of a serial number, or is short for an unambiguous title, as "Logger" is for "Logger name". */
     private static boolean isTitledAsDevice(ColumnSurvey column) {
-        return column.title().has(Vocabulary.NEVER_MEASURED) || Title.of(column.title().text() + " name").is(Vocabulary.SURE_ID);
+        return column.title().has(Vocabulary.NEVER_MEASURED) || column.title().is(Vocabulary.SERIAL)
+                || Title.of(column.title().text() + " name").is(Vocabulary.SURE_ID);
     }
 
     private boolean hasNamesInMostRows(ColumnSurvey column) {
@@ -223,7 +223,12 @@ final class SensorNaming {
                 return List.of();
             }
         }
-        return byNumbers(few);
+        NumberedSensors numbered = new NumberedSensors(table, breaks, few, free);
+        Optional<ColumnSurvey> certain = numbered.certain();
+        if (certain.isEmpty()) {
+            numbered.doubtful().ifPresent(column -> findings.ask(questionAbout(column)));
+        }
+        return certain.stream().toList();
     }
 
     /** Whether the column has one of a few repeating values in most rows, and its title names no quantity. */
@@ -239,16 +244,12 @@ final class SensorNaming {
 
     /** Whether the column alternates between letters, as in A, B, A, B. Letters that do not alternate are treated as a status. */
     private boolean isLettered(ColumnSurvey column) {
-        return changesEveryRow(column) && column.first().length() == 1 && !column.title().is(Vocabulary.STATUS);
-    }
-
-    private boolean changesEveryRow(ColumnSurvey column) {
-        return column.changes() == table.rows() - 1;
+        return breaks.changesEveryRow(column) && column.first().length() == 1 && !column.title().is(Vocabulary.STATUS);
     }
 
     private boolean alternatesLikeSensors(ColumnSurvey column, List<ColumnSurvey> free) {
         boolean changesOften = 3 * column.changes() > table.rows() && column.changes() > column.distinct();
-        return changesEveryRow(column) || (changesOften && separatesValues(column, free));
+        return breaks.changesEveryRow(column) || (changesOften && breaks.separatesValues(column, free));
     }
 
     /** Whether the column describes conditions during one continuous series, as recurring runs of "sunny" and "cloudy" do. */
@@ -263,37 +264,6 @@ final class SensorNaming {
                 "give --map " + number + ":sensor, or --map " + number + ":- if all rows belong to one sensor",
                 List.of(new OpenQuestion.Choice("the column holds sensor names", ImportOptions.MAP, number + ":sensor"),
                         new OpenQuestion.Choice("all rows belong to one sensor", ImportOptions.MAP, number + ":-")));
-    }
-
-    /**
-     * Returns a column that cycles through sensor numbers (1, 2, 1, 2) while the time repeats. Returns none if the table has a column of
-     * quantity labels, which already explains the repeated times.
-     */
-    private List<ColumnSurvey> byNumbers(List<ColumnSurvey> few) {
-        boolean hasLabels = !table.naming().label(table.sample().get(0)).isEmpty();
-        return hasLabels ? List.of() : few.stream().filter(this::numbersSensors).limit(1).toList();
-    }
-
-    private boolean numbersSensors(ColumnSurvey column) {
-        boolean isTitledAsValue = column.title().is(Vocabulary.ANY_VALUE) || column.title().text().matches(".*[(\\[%].*");
-        if (isTitledAsValue || !column.isWholeNumbers() || column.greatest() < 1) {
-            return false;
-        }
-        return changesEveryRow(column) && breaks.timeStalls(column);
-    }
-
-    /** Whether each name in the column has a clearly separate range of measurements, as a freezer and a refrigerator do. */
-    private boolean separatesValues(ColumnSurvey column, List<ColumnSurvey> free) {
-        return free.stream().filter(other -> other.isNumbers() && Measure.isKnown(other.title().text())).anyMatch(measured -> {
-            Map<String, DoubleSummaryStatistics> ranges = new HashMap<>();
-            for (TextRecord row : table.sample()) {
-                Optional.ofNullable(NumberText.parse(row.cell(measured.index()))).ifPresent(number ->
-                        ranges.computeIfAbsent(row.cell(column.index()), name -> new DoubleSummaryStatistics()).accept(number.value()));
-            }
-            double widest = ranges.values().stream().mapToDouble(range -> range.getMax() - range.getMin()).max().orElse(0);
-            return ranges.size() > 1 && ranges.values().stream().allMatch(one -> ranges.values().stream()
-                    .allMatch(other -> one == other || Math.abs(one.getAverage() - other.getAverage()) > 2 * widest));
-        });
     }
 
     private boolean isStatus(ColumnSurvey column) {

@@ -1,7 +1,11 @@
 package sensornet.imports.plan;
 
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import sensornet.imports.cell.NumberText;
 import sensornet.imports.file.TextRecord;
@@ -69,6 +73,24 @@ final class SeriesBreaks {
                 .filter(step -> step.before().cell(column.index()).equals(step.after().cell(column.index()))).toList();
         return column.steps().stream().noneMatch(this::timeStalls) && (temperatures.isEmpty() ? numbers : temperatures).stream()
                 .noneMatch(measured -> meanChange(measured, column.steps()) > 2 * meanChange(measured, within));
+    }
+
+    boolean changesEveryRow(ColumnSurvey column) {
+        return column.changes() == table.rows() - 1;
+    }
+
+    /** Whether each name in the column has a clearly separate range of measurements, as a freezer and a refrigerator do. */
+    boolean separatesValues(ColumnSurvey column, List<ColumnSurvey> free) {
+        return free.stream().filter(other -> other.isNumbers() && Measure.isKnown(other.title().text())).anyMatch(measured -> {
+            Map<String, DoubleSummaryStatistics> ranges = new HashMap<>();
+            for (TextRecord row : table.sample()) {
+                Optional.ofNullable(NumberText.parse(row.cell(measured.index()))).ifPresent(number ->
+                        ranges.computeIfAbsent(row.cell(column.index()), name -> new DoubleSummaryStatistics()).accept(number.value()));
+            }
+            double widest = ranges.values().stream().mapToDouble(range -> range.getMax() - range.getMin()).max().orElse(0);
+            return ranges.size() > 1 && ranges.values().stream().allMatch(one -> ranges.values().stream()
+                    .allMatch(other -> one == other || Math.abs(one.getAverage() - other.getAverage()) > 2 * widest));
+        });
     }
 
     private static double meanChange(ColumnSurvey measured, List<ColumnSurvey.Step> steps) {
