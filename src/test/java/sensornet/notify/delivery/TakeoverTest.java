@@ -151,6 +151,7 @@ class TakeoverTest {
         group.nodes.remove("a");
         group.hand(raised("f"));
         group.run(2 * MINUTE);
+        assertEquals(List.of("host b had to take over from a, since a message to phone was overdue"), findings());
         group.any().logbook.history(event -> {
             assertEquals(LogbookShare.ALARMS, LogbookShare.of(event.kind()), event.kind());
             return true;
