@@ -15,7 +15,8 @@ concurrency:
 jobs:
   linux:
     name: All tests on Linux
-    runs-on: ubuntu-latest
+    # Newer AppArmor profiles reportedly stop Mosquitto from reading the tests' temporary configuration, even in a container.
+    runs-on: ubuntu-24.04
     timeout-minutes: 120
     # .ci/run installs Debian's packages. The tests create network namespaces and mounts, and need an init that reaps orphans.
     container:
@@ -41,6 +42,18 @@ jobs:
           init-shell: none
           generate-run-shell: false
       - run: STRICT=1 .ci/run
+      - name: Keep the logs of a failed run
+        if: failure() || cancelled()
+        uses: actions/upload-artifact@v7
+        with:
+          name: logs-linux
+          retention-days: 14
+          path: |
+            target/*-reports
+            target/checks.log
+            target/skips.txt
+            target/it/**/*.txt
+            target/screenshots
 
   lessons:
     name: Lesson tests on ${{ matrix.os }}
@@ -60,3 +73,12 @@ jobs:
           java-version: 17
           cache: maven
       - run: mvn -B -Plessons verify
+      - name: Keep the logs of a failed run
+        if: failure() || cancelled()
+        uses: actions/upload-artifact@v7
+        with:
+          name: logs-${{ matrix.os }}
+          retention-days: 14
+          path: |
+            target/*-reports
+            target/it/**/*.txt

@@ -42,7 +42,7 @@ class DashboardTest {
 
     @Test
     void grafanaQueriesShowNoStaleValuesForSilentSensorsOrFailedPeers(@TempDir Path dir) throws Exception {
-        assumeTrue(Files.isExecutable(PROMTOOL), "prometheus is not installed: .ci/run installs it as root");
+        assumeTrue(Files.isExecutable(PROMTOOL), "prometheus is not installed: .ci/install-tools installs it as root");
         JsonWriter cases = new JsonWriter().beginObject().name("tests").beginArray().beginObject().member("interval", "1m");
         cases.name("input_series").beginArray();
         SERIES.forEach((series, values) -> cases.beginObject().member("series", "sensornet_" + series + "job='j',instance='a'}")

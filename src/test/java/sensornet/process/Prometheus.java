@@ -29,7 +29,7 @@ final class Prometheus implements AutoCloseable {
 
     /** Skips the test on a machine without Prometheus. */
     static void assumeInstalled() {
-        assumeTrue(Files.isExecutable(SERVER), "prometheus is not installed: .ci/run installs it as root");
+        assumeTrue(Files.isExecutable(SERVER), "prometheus is not installed: .ci/install-tools installs it as root");
     }
 
     /** @param config its configuration; all other files are beside it */

@@ -42,7 +42,7 @@ public final class Mosquitto implements Closeable {
     /** For a test that needs Mosquitto's other programs first. */
     public static void assumeInstalled() {
         assumeTrue(Files.isExecutable(BROKER) && Files.isExecutable(SUBSCRIBER),
-                "mosquitto and mosquitto-clients are not installed: .ci/run installs them as root");
+                "mosquitto and mosquitto-clients are not installed: .ci/install-tools installs them as root");
     }
 
     /** Starts it again, on the same port. */
