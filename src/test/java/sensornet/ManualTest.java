@@ -159,6 +159,14 @@ class ManualTest {
         rules.forEach(rule -> assertDoesNotThrow(() -> RuleParser.parse(rule), rule));
     }
 
+    /** Subpackages belong to their parent, except those of {@code internal}. */
+    @Test
+    void documentedPackagesMatchTheCode() throws IOException {
+        Set<String> documented = new TreeSet<>();
+        rows(section("architecture.md", "## Packages")).forEach(row -> documented.addAll(find("`([\\w.]+)`", row.get(0))));
+        assertAgree(inSources("package ", "(?m)^package (?:sensornet\\.)?((?:internal\\.)?\\w+)"), documented);
+    }
+
     @Test
     void dashboardModulesNamedInTheArchitectureDocExist() throws IOException {
         List<String> named = Pattern.compile("`([\\w/]+\\.js)`").matcher(Files.readString(Path.of("docs/architecture.md"))).results()
