@@ -119,7 +119,7 @@ a_thermocouple() {
         in_temp_thermocouple_type=K in_temp_oversampling_ratio=1 in_temp_filter_notch_center_frequency=60 fault_oc=0 fault_ovuv=0; do
         echo "${attribute#*=}" >"$chip/${attribute%=*}"
     done
-    type_in guide/sensors.md iio:max31856
+    type_in reference/sensor-recipes.md iio:max31856
     records deep '-79.50*,,,22'
 }
 
@@ -127,7 +127,7 @@ a_relay() {
     echo 0 >/run/level
     program gpiofind '[ "$1" = GPIO17 ] && echo gpiochip0 17'
     program gpioget '[ "$#: $*" = "2: gpiochip0 17" ] || [ "$#: $*" = "2: --numeric GPIO17" ] && cat /run/level'
-    type_in guide/sensors.md read-relay
+    type_in reference/sensor-recipes.md read-relay
     records relay ,,,0
     rm /usr/local/sbin/gpiofind # from here on as in Debian 13
 }
@@ -138,11 +138,11 @@ modbus_and_a_url() {
     echo '{"temperature": 21.5}' >/srv/device/status.json
     python3 -m http.server --bind 192.168.1.41 --directory /srv/device 80 >/dev/null 2>&1 &
     soon 'the devices do not start' sh -c 'mbpoll -1 -t 3 -c 2 192.168.1.40 && curl -fs http://192.168.1.41/status.json'
-    type_in guide/sensors.md read-modbus
+    type_in reference/sensor-recipes.md read-modbus
     records freezer -79.5,46.3,
     type_in guide/sensors.md freezer:shared
     grep -q 'freezer:shared=true' /etc/sensornet/peer.env || fail 'the sensor is not shared'
-    type_in guide/sensors.md status.json
+    type_in reference/sensor-recipes.md status.json
     records room 21.5,
 }
 
@@ -155,7 +155,7 @@ mqtt() {
     kill $!
 
     keep_publishing shellies/barn/ext_temperature/0 3.75 999 3.25
-    type_in guide/sensors.md ext_temperature
+    type_in reference/sensor-recipes.md ext_temperature
     records shellies.barn.ext_temperature 3.75,
     records shellies.barn.ext_temperature 3.25,
     kill $!

@@ -141,8 +141,9 @@ class OtherToolsIT {
     void sensorIdStaysTheSameWhenSignalKRestartsWithANewVesselId() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             server.setSoTimeout((int) Await.PATIENCE.toMillis());
-            Path script = save("read-signalk", script("guide/sensors.md", "read-signalk").replace("8375", "" + server.getLocalPort()));
-            String options = "--sensor boat=follow:" + script + " " + documented("guide/sensors.md", "(--sensor-option boat:.*)");
+            String page = "reference/sensor-recipes.md";
+            Path script = save("read-signalk", script(page, "read-signalk").replace("8375", "" + server.getLocalPort()));
+            String options = "--sensor boat=follow:" + script + " " + documented(page, "(--sensor-option boat:.*)");
             assertTrue(script.toFile().setExecutable(true));
             PeerProcess peer = peers.startQuick("nav", List.of(options.split(" ")));
             for (String kelvins : List.of("255.15", "256.15")) {
