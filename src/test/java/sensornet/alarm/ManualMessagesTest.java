@@ -44,10 +44,7 @@ class ManualMessagesTest {
         stays(-14, 40);
         stays(-12, 15);
         acknowledge();
-        stays(-12, 35);
-        stays(-8, 5);
-        acknowledge();
-        stays(-8, 25);
+        stays(-12, 65);
         stays(-18, 10);
         assertTimelineShownIn("guide/alarm-overview.md");
     }
