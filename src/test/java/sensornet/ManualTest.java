@@ -225,7 +225,7 @@ class ManualTest {
     }
 
     private static List<List<String>> rows(String text) {
-        return text.lines().filter(line -> line.startsWith("| `"))
+        return text.lines().filter(line -> line.startsWith("| `") || line.startsWith("| [`"))
                 .map(line -> Stream.of(line.substring(1).split("(?<!\\\\)\\|")).map(String::strip).toList()).toList();
     }
 

@@ -48,7 +48,11 @@ final class PlugWalk {
 
     /** The page's command that begins so. */
     private static String documented(String start) throws IOException {
-        return first("(?m)(?<=^sudo peer )" + start + ".*", Files.readString(Path.of("docs", "guide/high-availability.md")));
+        return documented("guide/high-availability.md", start);
+    }
+
+    private static String documented(String page, String start) throws IOException {
+        return first("(?m)(?<=^sudo peer )" + start + ".*", Files.readString(Path.of("docs", page)));
     }
 
     private String run(int host, String command) {
@@ -81,7 +85,8 @@ final class PlugWalk {
         site.install(1);
         configure(1, "setup --yes --peer-id lab1 --bind " + Lan.INTERFACE + QUICK + " --notify 'ntfy://" + NTFY + "/lab?dark=30s'"
                 + " --sensor 'exec:echo temp=-20' --sensor 'rack=exec:printf %s,,-20,,\\\\n " + String.join(" ", ONLY_ON_LAB1) + "'");
-        devicePath = first("(?<=:8086)/in/\\S+", configure(1, documented("setup --sensor listen:"))).replace("freezer1", "cellar");
+        String listen = documented("reference/http-devices.md", "setup --sensor listen:");
+        devicePath = first("(?<=:8086)/in/\\S+", configure(1, listen)).replace("freezer1", "cellar");
         String screen = configure(1, documented("setup --ping").replace("https://hc-ping.com/YOUR-UUID", PING));
         lab1 = site.startHost(lan, 1);
 
