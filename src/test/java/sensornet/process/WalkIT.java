@@ -116,10 +116,8 @@ class WalkIT extends WalkSite {
         String section = first("(?s)(?<=\n\\$ sudo peer setup\n).*?\nNext:[^\n]*",
                 Files.readString(Path.of("docs", "guide/installation.md")));
         String dialogue = section.replaceAll("(?s)```.*?```", ""); // the prose between its blocks
-        // The guide advises ntfy.sh, which a test must not use.
-        String withOwnServer = dialogue.replace("through ntfy.sh? (yes/no): yes", "through ntfy.sh? (yes/no): no");
         int seen = 0;
-        for (String part : withOwnServer.split("\n|\\.\\.\\.")) {
+        for (String part : dialogue.split("\n|\\.\\.\\.")) {
             int at = screen.indexOf(part.strip(), seen);
             assertTrue(at >= 0, () -> "guide/installation.md shows '" + part + "', but setup has said:\n" + screen);
             seen = at + part.strip().length();
