@@ -173,8 +173,8 @@ final class SensorNaming {
     }
 
     private boolean mayNameJoinedLoggers(ColumnSurvey column) {
-        boolean isSerial = column.title().is(Vocabulary.SERIAL) && !column.countsByOne();
-        if ((IdTitle.of(column) == IdTitle.NONE && !isSerial) || column.distinct() < 2 || !hasHeadings(column)) {
+        boolean hasIdTitle = IdTitle.of(column) != IdTitle.NONE || NumberedSensors.holdsSerials(column);
+        if (!hasIdTitle || column.distinct() < 2 || !hasHeadings(column)) {
             return false;
         }
         return !isMeasured(column) || (column.isWholeNumbers() && isTitledAsDevice(column));
@@ -186,7 +186,7 @@ final class SensorNaming {
 
     /** Whether the title is that of a serial number, or is short for an unambiguous title, as "Logger" is for "Logger name". */
     private static boolean isTitledAsDevice(ColumnSurvey column) {
-        return column.title().has(Vocabulary.NEVER_MEASURED) || column.title().is(Vocabulary.SERIAL)
+        return column.title().has(Vocabulary.NEVER_MEASURED) || NumberedSensors.holdsSerials(column)
                 || Title.of(column.title().text() + " name").is(Vocabulary.SURE_ID);
     }
 
@@ -223,7 +223,7 @@ final class SensorNaming {
                 return List.of();
             }
         }
-        NumberedSensors numbered = new NumberedSensors(table, breaks, few, free);
+        NumberedSensors numbered = new NumberedSensors(table, breaks, few);
         Optional<ColumnSurvey> certain = numbered.certain();
         if (certain.isEmpty()) {
             numbered.doubtful().ifPresent(column -> findings.ask(questionAbout(column)));

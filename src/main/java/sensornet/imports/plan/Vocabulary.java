@@ -40,9 +40,12 @@ final class Vocabulary {
     static final Pattern ID = Pattern.compile("sensor|device|logger|station|node|entity|name|friendlyname|metric|feed(?:id|key|name)?|topic"
             + "|serial(?:number|no)?|seriennummer|eui|imei|address|rom|host(?:name)?|room|location|site|place|zone|gerat|raum|standort|ort"
             + "|messstelle|fuhler|capteur|wbanno|stn|site(?:no|id)|source|tag");
-    /** Short titles of a serial number. "S/N" may also be a row number or a signal-to-noise ratio, so the title alone proves nothing. */
-    static final Pattern SERIAL = Pattern.compile("(?:logger|device|sensor|probe|unit)?(?:sn|sno|snr|ser(?:ial|ien)?(?:no|nr|num|number)?)"
-            + "|(?:logger|device|sensor|gerate?)(?:no|nr|number|nummer)");
+    /** Titles such as "Logger no.", whose numbers may be as short as a channel's. */
+    static final Pattern DEVICE_NUMBER = Pattern.compile("(?:logger|device|sensor|gerate?)(?:no|nr|number|nummer)");
+    /** Titles of a serial number that are short, ambiguous or foreign. */
+    static final Pattern SERIAL = Pattern.compile("(?:logger|device|sensor|probe|unit)?"
+            + "(?:sn[or]?|ser(?:ial|ien?)?(?:no|nr|num|number|nummer)?)(?:logger|device)?"
+            + "|(?:no?|numero)(?:de|di)?serie|\u5e8f\u5217\u53f7|" + DEVICE_NUMBER);
     static final Pattern NEVER_MEASURED = Pattern.compile("id|serial|seriennummer|imei|eui");
     /** Titles of columns that often hold only part of a sensor id. They count only if their values vary and repeat. */
     static final Pattern PART_OF_ID = Pattern.compile("model|id|channel|ch|kanal|probe");
