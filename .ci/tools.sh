@@ -2,7 +2,7 @@
 # Defines where .ci/install-tools puts the tools that do not come from Debian, and how .ci/run finds them.
 tools=${XDG_CACHE_HOME:-${HOME:-/tmp}/.cache}/sensornet-tools
 python_tools=$tools-ruff-0.16.9-mypy-2.3.0
-export PATH=$PATH:$tools/bin:$tools-tables/bin
+export PATH=$PATH:$tools/bin
 # Only the test of the pandas recipe uses this Python. Other tests keep that of the machine.
 export PANDAS_PYTHON=$tools-tables/bin/python3
 
