@@ -1,6 +1,7 @@
 package sensornet.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static sensornet.group.GroupFixture.A;
 import static sensornet.group.GroupFixture.B;
 import static sensornet.group.GroupFixture.C;
@@ -159,6 +160,34 @@ class FetchServerTest {
         answers(10);
         a.hears(B, new Message.Fetch(a.group.view().id(), from, 4711));
         assertEquals(4711, read().hash());
+    }
+
+    @Test
+    void pieceThatWasReadAheadInAnEarlierViewIsNotSent() {
+        long from = servesUntilReadingAhead();
+        answers(10);
+        ViewId earlier = a.group.view().id();
+        a.in(A, A, B, C);
+        assertNotEquals(earlier, a.group.view().id());
+        int answers = answered(B).size();
+        asks(B, from);
+        assertEquals(answers, answered(B).size());
+        assertEquals(from, read().from());
+    }
+
+    @Test
+    void memberDoesNotReadAheadBecauseItsJournalMayBeCut() {
+        PeerFixture b = new PeerFixture(B).in(A, A, B, C).holding(100_000);
+        StoreOp.Read read = null;
+        for (long from = 1; from < 200; from += 10) {
+            b.hears(A, new Message.Fetch(b.group.view().id(), from, Message.Fetch.NO_HASH));
+            int reads = b.outside.stored();
+            read = (StoreOp.Read) b.outside.stored(reads - 1);
+            Entries entries = new Entries(from, GroupFixture.run(A, from, 10));
+            b.membership.onRead(new ReadResult(read.tag(), from, List.of(entries), from + 10, true));
+            assertEquals(reads, b.outside.stored());
+        }
+        assertEquals(1024 * 1024, read.maxBytes());
     }
 
     @Test

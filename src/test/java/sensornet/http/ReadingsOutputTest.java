@@ -116,6 +116,8 @@ class ReadingsOutputTest {
         assertEquals(List.of("a"), sensorsOfRows("a"));
         assertEquals(List.of("d"), sensorsOfRows("d"));
         assertEquals(List.of(), sensorsOfRows("unknown"));
+        catalog = new Catalog(Map.of("a", "Cold room", "expired", "Cold room"), List.of(), List.of());
+        assertEquals(List.of(), sensorsOfRows("expired"));
         assertThatIOException().isThrownBy(() -> sensorsOfRows("Warm+room")).withMessageContaining("400");
     }
 

@@ -30,7 +30,7 @@ class PauseIT {
 
     @Test
     void statusNamesAFrozenHostAsOverdueUntilItAnswersAgain() {
-        List<String> patient = List.of("--sensor", "stdin", "--join-timeout", "500ms", "--heartbeat-interval", "300ms",
+        List<String> patient = List.of("--sensor", "none", "--join-timeout", "500ms", "--heartbeat-interval", "300ms",
                 "--heartbeat-timeout", "5m");
         List<PeerProcess> two = List.of("p1", "p2").stream().map(id -> peers.startPlain(id, patient)).toList();
         Peers.awaitOneGroup(two);
