@@ -105,24 +105,30 @@ class CommandSequenceTest {
         return response.lines().filter(EXCUSE.asPredicate()).map(line -> line.replaceAll("'.*'", "")).anyMatch(whole.asPredicate());
     }
 
+    /** Each excursion gets a new lab, because one excursion can end a maintenance window that would have suppressed the other. */
     private static Set<Fault> faultsThatRaiseAnAlarm(List<Command> commands, String victim) {
-        CommandLab lab = new CommandLab();
-        IntStream.range(0, commands.size()).forEach(i -> type(lab, commands.get(i), i));
-        assertTrue(lab.group.received.isEmpty(), () -> "a healthy lab raised an alarm: " + lab.group.news());
-        Set<Fault> faults = new HashSet<>();
-        for (Kind kind : List.of(Kind.TOO_WARM, Kind.TOO_COLD)) {
-            // The second excursion is the larger one, so that it is not held back as flapping.
-            PROBES.forEach(probe -> lab.reads(probe, kind == Kind.TOO_WARM ? 0 : -80));
-            // A pair has one alarm for both of its probes.
-            lab.raisedWithin(10 * SECOND).stream().flatMap(probe -> lab.catalog().ids(probe).stream())
-                    .filter(probe -> !lab.catalog().isRetired(probe)).forEach(probe -> faults.add(new Fault(kind, probe)));
-            lab.group.received.clear();
-        }
+        Set<Fault> faults = new HashSet<>(provoke(Kind.TOO_WARM, replay(commands)));
+        CommandLab lab = replay(commands);
+        faults.addAll(provoke(Kind.TOO_COLD, lab));
         lab.group.kill(victim);
         if (lab.raised().contains("host " + victim)) {
             faults.add(new Fault(Kind.HOST_DOWN, victim));
         }
         return faults;
+    }
+
+    private static CommandLab replay(List<Command> commands) {
+        CommandLab lab = new CommandLab();
+        IntStream.range(0, commands.size()).forEach(i -> type(lab, commands.get(i), i));
+        assertTrue(lab.group.received.isEmpty(), () -> "a healthy lab raised an alarm: " + lab.group.news());
+        return lab;
+    }
+
+    /** Returns a fault for each probe that raises an alarm. A pair has one alarm for both of its probes. */
+    private static List<Fault> provoke(Kind excursion, CommandLab lab) {
+        PROBES.forEach(probe -> lab.reads(probe, excursion == Kind.TOO_WARM ? 0 : -80));
+        return lab.raisedWithin(10 * SECOND).stream().flatMap(probe -> lab.catalog().ids(probe).stream())
+                .filter(probe -> !lab.catalog().isRetired(probe)).map(probe -> new Fault(excursion, probe)).toList();
     }
 
     private static Command draw(Random random, List<Command> earlier) {
