@@ -77,7 +77,7 @@ final class ReadingsHandler implements HttpHandler {
     /** The parameters of a client's request. */
     private record Wanted(boolean anywhere, long from, String after, long limit, boolean follow, boolean identity,
                           boolean batches, RowFormat format, RowFilter filter) {
-        static Wanted of(HttpExchange exchange, SensorChoice sensors) throws IOException {
+        static Wanted of(HttpExchange exchange, SensorParameters sensors) throws IOException {
             Query query = new Query(exchange, "from", "after", "identity", "limit", "follow", "format", "sensor", "since", "until", "quantity");
             RowFormat format = RowFormat.named(query.text("format", "csv"));
             if (format == null) {
@@ -117,7 +117,7 @@ final class ReadingsHandler implements HttpHandler {
 
     @Override
     public void handle(HttpExchange exchange) throws IOException {
-        Wanted wanted = Wanted.of(exchange, new SensorChoice(catalog.get(), new CsvReadings(history)));
+        Wanted wanted = Wanted.of(exchange, new SensorParameters(catalog.get(), new CsvReadings(history)));
         Semaphore places = wanted.follow ? streams : others;
         if (!places.tryAcquire()) {
             Answers.text(exchange, 503, "more than " + (wanted.follow ? MOST_STREAMS : MOST_OTHERS) + " streams at a time: close one, or use another peer\n");

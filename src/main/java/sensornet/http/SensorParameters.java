@@ -8,7 +8,7 @@ import sensornet.payload.Ids;
 import sensornet.query.CsvReadings;
 
 /** Resolves the {@code sensor} parameters of {@code /readings} to ids, since rows contain ids but no names. */
-record SensorChoice(Catalog catalog, CsvReadings files) {
+record SensorParameters(Catalog catalog, CsvReadings files) {
     List<String> ids(List<String> typed) throws IOException {
         List<String> ids = new ArrayList<>();
         for (String word : typed) {
