@@ -6,10 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import sensornet.GuestRun;
+import sensornet.EmbeddedRun;
 import sensornet.PeerFailure;
 import sensornet.base.Threads;
-import sensornet.cli.GuestOptions;
+import sensornet.cli.EmbeddedOptions;
 import sensornet.cli.UsageException;
 
 /**
@@ -31,7 +31,7 @@ final class Lifecycle {
     /** Gets whether the peer has started. The three fields after it are set before it gets true. */
     private final CompletableFuture<Boolean> started = new CompletableFuture<>();
     private String id;
-    private GuestRun run;
+    private EmbeddedRun run;
     private Submissions submissions;
     private final StopFutures stopFutures = new StopFutures();
     /** The first failure, which is a {@link PeerFailure} or a {@link UsageException}. */
@@ -60,10 +60,10 @@ final class Lifecycle {
 
     private void live(List<String> options) {
         Thread supervisor = Threads.start("completions", completions::supervise);
-        try (GuestOptions guest = GuestOptions.read(options)) {
-            id = guest.config().peerId();
-            run = GuestRun.start(guest.config(), GuestOptions.version(), views::follow, stopWanted::countDown);
-            guest.keepDirectory();
+        try (EmbeddedOptions parsed = EmbeddedOptions.read(options)) {
+            id = parsed.config().peerId();
+            run = EmbeddedRun.start(parsed.config(), EmbeddedOptions.version(), views::follow, stopWanted::countDown);
+            parsed.keepDirectory();
             serve();
         } catch (UsageException | PeerFailure e) {
             fail(e);
@@ -138,7 +138,7 @@ final class Lifecycle {
         return id;
     }
 
-    GuestRun run() {
+    EmbeddedRun run() {
         return run;
     }
 

@@ -5,7 +5,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import sensornet.GuestRun;
+import sensornet.EmbeddedRun;
 import sensornet.base.Threads;
 import sensornet.client.ReadingProgress;
 import sensornet.feed.CommittedReading;
@@ -22,7 +22,7 @@ final class ReadingSubscription extends ListenerThread<CommittedReading> {
     /** The store announces new readings, and a merge without new readings is noticed after this time. */
     private static final long RECHECK_MS = 1_000;
 
-    private final GuestRun run;
+    private final EmbeddedRun run;
     private final RecordFeed feed;
     private final long first;
     private final ReadingProgress progress = new ReadingProgress();
@@ -30,10 +30,10 @@ final class ReadingSubscription extends ListenerThread<CommittedReading> {
     private volatile long expected;
     private volatile long handledUpTo;
     /** The journal's counters that {@link #noteEarlierReadings} is about to use, or null. */
-    private GuestRun.OriginCounters counters;
+    private EmbeddedRun.OriginCounters counters;
     private boolean knowsEarlierReadings;
 
-    ReadingSubscription(GuestRun run, long first, Consumer<? super CommittedReading> listener) {
+    ReadingSubscription(EmbeddedRun run, long first, Consumer<? super CommittedReading> listener) {
         super("on-reading", listener);
         this.run = run;
         this.first = first;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import sensornet.GuestRun;
+import sensornet.EmbeddedRun;
 import sensornet.PeerFailure;
 import sensornet.base.Threads;
 import sensornet.embed.Completions.Outcome;
@@ -44,7 +44,7 @@ final class Submissions {
         }
     }
 
-    private final GuestRun run;
+    private final EmbeddedRun run;
     private final Completions completions;
     /** All readings that are not committed yet, oldest first. The outbox has the first {@link #accepted} of them. */
     private final Deque<Pending> open = new ArrayDeque<>();
@@ -55,7 +55,7 @@ final class Submissions {
     private boolean isRefusing;
     private Thread[] threads = {};
 
-    Submissions(GuestRun run, Completions completions) {
+    Submissions(EmbeddedRun run, Completions completions) {
         this.run = run;
         this.completions = completions;
     }

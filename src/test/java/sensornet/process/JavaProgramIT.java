@@ -75,7 +75,7 @@ class JavaProgramIT {
             }
             Files.delete(zip.getPath("META-INF/services/org.slf4j.spi.SLF4JServiceProvider"));
         }
-        start(jar, Files.readString(Path.of("src/test/resources/GuestProgram.txt")), "" + peers.broadcastPort(), "" + Peers.freeTcpPort());
+        start(jar, Files.readString(Path.of("src/test/resources/FiftyPeersProgram.txt")), "" + peers.broadcastPort(), "" + Peers.freeTcpPort());
         Await.until("it has ended", Duration.ofMinutes(3), () -> !program.isAlive());
         assertThat(output().lines()).contains("readings: 50", "new threads: []", "new descriptors: 0", "new properties: []",
                 "exception handler: null", "shutdown hooks: 0", "files: [data]");

@@ -11,7 +11,7 @@ import sensornet.store.MadeUpId;
 
 /** Reads the options of a peer inside another program. If they give no peer id, it reserves a generated one until it is closed. */
 @Internal
-public final class GuestOptions implements AutoCloseable {
+public final class EmbeddedOptions implements AutoCloseable {
     /** These defaults take the place of the environment, so any option overrides them. */
     private static final Map<String, String> WITH_DASHBOARD = Map.of(Opt.SENSOR.variable(), "none");
     private static final Map<String, String> WITHOUT_DASHBOARD = Map.of(Opt.SENSOR.variable(), "none", Opt.HTTP_PORT.variable(), "off");
@@ -21,16 +21,16 @@ public final class GuestOptions implements AutoCloseable {
     private final MadeUpId generatedId;
     private boolean keepsDirectory;
 
-    private GuestOptions(PeerConfig config, MadeUpId generatedId) {
+    private EmbeddedOptions(PeerConfig config, MadeUpId generatedId) {
         this.config = config;
         this.generatedId = generatedId;
     }
 
     /** @throws IOException with one line, if a key file or the data directory cannot be used */
-    public static GuestOptions read(List<String> args) throws UsageException, IOException {
+    public static EmbeddedOptions read(List<String> args) throws UsageException, IOException {
         try {
-            GuestOptions options = of(RawOptions.read(args, asksForDashboard(args) ? WITH_DASHBOARD : WITHOUT_DASHBOARD));
-            options.config.warnings().forEach(LoggerFactory.getLogger(GuestOptions.class)::warn);
+            EmbeddedOptions options = of(RawOptions.read(args, asksForDashboard(args) ? WITH_DASHBOARD : WITHOUT_DASHBOARD));
+            options.config.warnings().forEach(LoggerFactory.getLogger(EmbeddedOptions.class)::warn);
             return options;
         } catch (UsageException e) {
             throw new UsageException(Secrets.hide(e.getMessage(), args, Map.of()));
@@ -43,7 +43,7 @@ public final class GuestOptions implements AutoCloseable {
         return raw.isGiven(Opt.HTTP_BIND) || raw.isGiven(Opt.HTTP_TOKEN_FILE) || ConfigReader.flag(raw, Opt.MDNS);
     }
 
-    private static GuestOptions of(RawOptions raw) throws UsageException, IOException {
+    private static EmbeddedOptions of(RawOptions raw) throws UsageException, IOException {
         refuseIf(raw.help(), "--help");
         refuseIf(raw.version(), "--version");
         refuseIf(raw.printConfig(), "--print-config");
@@ -52,10 +52,10 @@ public final class GuestOptions implements AutoCloseable {
             if (!checked.keepData()) {
                 KeepMark.refuse(checked.peerDir());
             }
-            return new GuestOptions(checked, null);
+            return new EmbeddedOptions(checked, null);
         }
         MadeUpId id = MadeUpId.take(checked.dataDir(), checked.keepData());
-        return new GuestOptions(ConfigReader.read(raw, id.id()), id);
+        return new EmbeddedOptions(ConfigReader.read(raw, id.id()), id);
     }
 
     private static void refuseIf(boolean isGiven, String option) throws UsageException {

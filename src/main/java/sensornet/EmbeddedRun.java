@@ -22,7 +22,7 @@ import sensornet.submit.ProtocolOutbox;
  * watchdog. It also skips the election's warm-up, which needs Logback.
  */
 @Internal
-public final class GuestRun {
+public final class EmbeddedRun {
     /**
      * The journal's highest counter of each origin, at one moment.
      *
@@ -37,7 +37,7 @@ public final class GuestRun {
     private final GroupView group;
     private final PayloadBuffer buffer = new PayloadBuffer();
 
-    private GuestRun(PeerRun run) {
+    private EmbeddedRun(PeerRun run) {
         this.run = run;
         peer = run.peer();
         group = peer.protocol().group();
@@ -49,7 +49,7 @@ public final class GuestRun {
      * @param beforeJoining may add listeners to the group's view, before the protocol's first event
      * @param onExit is called when the protocol has ended, perhaps with its monitor held
      */
-    public static GuestRun start(PeerConfig config, String version, Consumer<GroupView> beforeJoining, Runnable onExit) throws PeerFailure {
+    public static EmbeddedRun start(PeerConfig config, String version, Consumer<GroupView> beforeJoining, Runnable onExit) throws PeerFailure {
         PeerRun run = new PeerRun(config, version);
         try {
             run.start(beforeJoining);
@@ -58,7 +58,7 @@ public final class GuestRun {
             throw e;
         }
         run.onExit(onExit);
-        return new GuestRun(run);
+        return new EmbeddedRun(run);
     }
 
     /**
