@@ -37,6 +37,7 @@ import sensornet.status.StatusSource;
 import sensornet.store.Archive;
 import sensornet.store.CheckedDisk;
 import sensornet.store.DataDirectory;
+import sensornet.store.ForeignFiles;
 import sensornet.store.Store;
 import sensornet.store.StoreThread;
 import sensornet.store.TimedDisk;
@@ -138,6 +139,9 @@ public final class Peer {
 
     /** Reads the journal and the logbook, and makes the protocol of what they hold. It gets no event yet. */
     private Store openRecord(DiskFindings card) throws IOException {
+        if (!config.keepData()) {
+            ForeignFiles.moveAside(config.peerDir());
+        }
         CheckedDisk checked = new CheckedDisk(disk, config.peerDir(), System::nanoTime);
         stop.add(Stage.FILES, checked::close);
         Store store = new Store(checked, config.keepData(), config.fsync(), System::nanoTime, System::currentTimeMillis,

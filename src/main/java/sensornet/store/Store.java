@@ -45,7 +45,7 @@ import sensornet.store.retention.TrustedClock;
 public final class Store {
     private static final Logger LOG = LoggerFactory.getLogger(Store.class);
     /** The files that stay when the directory is cleared. */
-    private static final Set<String> STAYS = Set.of(DataDirectory.LOCK, MadeUpId.NAME, DataDirectory.SENSOR_IDS,
+    static final Set<String> STAYS = Set.of(DataDirectory.LOCK, MadeUpId.NAME, DataDirectory.SENSOR_IDS,
             DataDirectory.CHANGE_TOKEN);
     /** About so many bytes of the journal hold a reading. */
     private static final int BYTES_OF_ROW = 40;

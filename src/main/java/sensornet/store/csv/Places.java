@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import sensornet.base.Internal;
 import sensornet.base.file.FileChanges;
 import sensornet.base.file.LiveFiles;
 import sensornet.store.DataDirectory;
@@ -49,7 +50,7 @@ public final class Places {
 
     /** See {@link sensornet.store.Disk#list}. Call it first: it finds out which names are taken, and whether case counts. */
     public List<String> list() throws IOException {
-        Set<String> names = new TreeSet<>(names(file -> Files.isRegularFile(file) || LiveFiles.isFile(file)));
+        Set<String> names = new TreeSet<>(files());
         String lock = DataDirectory.LOCK.toUpperCase(Locale.ROOT);
         if (firsts == null && !names.contains(lock) && Files.exists(directory.resolve(lock))) {
             firsts = new HashMap<>();
@@ -70,6 +71,12 @@ public final class Places {
             }
         }
         return List.copyOf(names);
+    }
+
+    /** Returns the names of the files as they are on disk, including those that are beside their places. */
+    @Internal
+    public List<String> files() throws IOException {
+        return names(file -> Files.isRegularFile(file) || LiveFiles.isFile(file));
     }
 
     /** Without names that this program never gives. In some locales, Java cannot even open a file with such a name. */
