@@ -1,5 +1,7 @@
 package sensornet;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,10 +13,12 @@ import sensornet.feed.RecordFeed;
 import sensornet.group.GroupView;
 import sensornet.internal.calibration.TemperatureOffsets;
 import sensornet.journal.JournalState;
+import sensornet.model.Base;
 import sensornet.sensor.limit.Refusal;
 import sensornet.sensor.limit.SensorLimit;
 import sensornet.sensor.source.PayloadBuffer;
 import sensornet.sensor.source.Reading;
+import sensornet.store.JournalFollower;
 import sensornet.submit.ProtocolOutbox;
 
 /**
@@ -33,12 +37,14 @@ public final class EmbeddedRun {
     }
 
     private final PeerRun run;
+    private final Path directory;
     private final Peer peer;
     private final GroupView group;
     private final PayloadBuffer buffer = new PayloadBuffer();
 
-    private EmbeddedRun(PeerRun run) {
+    private EmbeddedRun(PeerRun run, Path directory) {
         this.run = run;
+        this.directory = directory;
         peer = run.peer();
         group = peer.protocol().group();
     }
@@ -47,9 +53,10 @@ public final class EmbeddedRun {
      * Starts a peer. If that fails, nothing is left running.
      *
      * @param beforeJoining may add listeners to the group's view, before the protocol's first event
-     * @param onExit is called when the protocol has ended, perhaps with its monitor held
+     * @param onFailure is called if the protocol cannot continue, perhaps with its monitor held
      */
-    public static EmbeddedRun start(PeerConfig config, String version, Consumer<GroupView> beforeJoining, Runnable onExit) throws PeerFailure {
+    public static EmbeddedRun start(PeerConfig config, String version, Consumer<GroupView> beforeJoining,
+            Consumer<PeerFailure> onFailure) throws PeerFailure {
         PeerRun run = new PeerRun(config, version);
         try {
             run.start(beforeJoining);
@@ -57,8 +64,8 @@ public final class EmbeddedRun {
             run.close();
             throw e;
         }
-        run.onExit(onExit);
-        return new EmbeddedRun(run);
+        run.onFailure(onFailure);
+        return new EmbeddedRun(run, config.peerDir());
     }
 
     /**
@@ -104,9 +111,21 @@ public final class EmbeddedRun {
         }
     }
 
-    /** Returns whether the protocol has ended, which it does by itself only if it fails. */
-    public boolean hasExited() {
-        return run.hasExited();
+    /** Returns the highest counter of each origin among the expired readings. */
+    public Map<String, Long> expiredCounters() throws IOException {
+        Map<String, Long> byOrigin = new HashMap<>();
+        Base base = JournalFollower.base(directory);
+        if (base != null) {
+            base.lastOf().forEach((origin, counter) -> byOrigin.put(origin.toString(), counter));
+        }
+        return byOrigin;
+    }
+
+    /** Returns whether this peer is in a view that has a quorum. Its journal then has the group's history. */
+    public boolean isRecording() {
+        synchronized (group) {
+            return group.ordering();
+        }
     }
 
     /** Leaves the group, and closes the peer's sockets and files. */

@@ -79,8 +79,12 @@ final class PeerRun {
         return peer;
     }
 
-    void onExit(Runnable action) {
-        exit.thenRun(action);
+    void onFailure(Consumer<PeerFailure> action) {
+        exit.thenAccept(why -> {
+            if (why.code() != 0) {
+                action.accept(new PeerFailure(why.reason()));
+            }
+        });
     }
 
     boolean hasExited() {

@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class Completions {
     private static final int MAX_WORKERS = 1_000;
+    /** Beyond this number, a worker is added only if the queue has not moved, because the peer shares the process's limit of threads. */
+    private static final int MANY_WORKERS = 128;
     /** While this many workers are using the CPU, more would only take it from the peer. */
     private static final int MAX_AWAKE_WORKERS = 8;
     private static final int MAX_BACKLOG = 32_768;
@@ -55,7 +57,7 @@ final class Completions {
 
     synchronized void add(List<Outcome> outcomes) {
         if (due.isEmpty()) {
-            workers.execute(this::work);
+            addWorker();
         }
         due.addAll(outcomes);
         backlog = due.size();
@@ -110,9 +112,18 @@ final class Completions {
     /** A worker that waits for a socket counts as awake, so one is added in any case if the queue has not moved. */
     private void addWorkers(boolean isStuck) {
         long awake = working.stream().map(Thread::getState).filter(state -> state == Thread.State.RUNNABLE).count();
-        long wanted = Math.max(MAX_AWAKE_WORKERS - awake, isStuck ? 1 : 0);
+        long spare = Math.min(MAX_AWAKE_WORKERS - awake, MANY_WORKERS - working.size());
+        long wanted = Math.max(spare, isStuck ? 1 : 0);
         for (int i = 0; i < wanted; i++) {
+            addWorker();
+        }
+    }
+
+    private void addWorker() {
+        try {
             workers.execute(this::work);
+        } catch (OutOfMemoryError noThread) {
+            // The system allows no more threads at the moment, so the supervisor tries again.
         }
     }
 
@@ -126,6 +137,8 @@ final class Completions {
     /** Call this after the last {@link #add}. */
     synchronized void close() {
         isClosed = true;
+        // All workers may be waiting for later futures. One more worker completes those, because a new submit now fails at once.
+        workers.setMaximumPoolSize(MAX_WORKERS + 1);
         notifyAll();
     }
 }

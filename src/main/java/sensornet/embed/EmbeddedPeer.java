@@ -19,8 +19,8 @@ import sensornet.feed.CommittedReading;
  * }
  * }</pre>
  *
- * <p>All methods are thread-safe. Listeners and the continuations of futures may block, submit or close without delaying the group or each
- * other. The peer's threads are daemon threads, so they do not keep the JVM alive.
+ * <p>All methods are thread-safe. Listeners and the continuations of futures may submit or close, and do not delay the group. Give
+ * slow continuations to {@code thenRunAsync}. The peer's threads are daemon threads, so they do not keep the JVM alive.
  */
 public final class EmbeddedPeer implements AutoCloseable {
     /** A registered listener. */
@@ -40,6 +40,19 @@ public final class EmbeddedPeer implements AutoCloseable {
         public Membership {
             members = List.copyOf(members);
         }
+    }
+
+    /** Stores readings, for example in a database. See {@link EmbeddedPeer#consume}. */
+    @FunctionalInterface
+    public interface BatchListener {
+        /**
+         * Stores the readings and the checkpoint in one transaction.
+         *
+         * @param readings the next readings, in order; the list is never empty, and cannot be modified
+         * @param checkpoint a text of several lines that covers these readings and all earlier ones
+         * @throws Exception to get the same call again after a second
+         */
+        void accept(List<CommittedReading> readings, String checkpoint) throws Exception;
     }
 
     private final Lifecycle lifecycle;
@@ -85,7 +98,8 @@ public final class EmbeddedPeer implements AutoCloseable {
 
     /**
      * Replays the history from the sequence number {@code first}, and then follows it. The listener gets each reading once, on a thread of
-     * its own. After two groups have merged, sequence numbers can repeat, so identify a reading by its origin and counter.
+     * its own. After two groups have merged, sequence numbers can repeat, so identify a reading by its origin and counter. An
+     * exception in the listener is logged, and its reading is not repeated. To store readings, use {@link #consume}.
      *
      * @throws IllegalArgumentException if {@code first} is less than 1
      */
@@ -94,6 +108,31 @@ public final class EmbeddedPeer implements AutoCloseable {
             throw new IllegalArgumentException("the sequence number " + first + " is less than 1: give 1 for the whole history");
         }
         return lifecycle.subscribe(new ReadingSubscription(lifecycle.run(), first, Objects.requireNonNull(listener)));
+    }
+
+    /**
+     * Gives the listener every reading that the checkpoint does not cover, in batches and on a thread of its own. A program that saves each
+     * batch with its checkpoint has each reading exactly once, across restarts, failovers and merges, and on any member of the group.
+     *
+     * <p>A call that has thrown or has outlived {@code close} may have committed, so also key the stored readings by origin and counter.
+     *
+     * @param checkpoint the last one that the program has saved, or null for the whole history
+     * @throws IllegalArgumentException if the checkpoint is malformed
+     */
+    public Subscription consume(String checkpoint, BatchListener listener) {
+        Objects.requireNonNull(listener);
+        return lifecycle.subscribe(new BatchSubscription(lifecycle.run(), BatchSubscription.parse(checkpoint), listener));
+    }
+
+    /**
+     * Asks for the sequence number of the newest committed reading. Like {@code submit}, this waits while too many readings are not
+     * committed yet.
+     *
+     * @return a future of that number, or of 0 if there is no reading. It completes once this peer is in a view with a quorum, has the
+     *     group's history, and has committed what was submitted before. It fails with a {@link PeerFailure} if the peer stops first
+     */
+    public CompletableFuture<Long> lastSequence() throws InterruptedException {
+        return lifecycle.submissions().lastSequence();
     }
 
     /** Gives the listener the current view, if there is one, and then each change. A slow listener skips to the newest view. */

@@ -6,17 +6,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import sensornet.EmbeddedRun;
 import sensornet.PeerFailure;
 import sensornet.base.Threads;
 import sensornet.cli.EmbeddedOptions;
 import sensornet.cli.UsageException;
+import sensornet.embed.Completions.Outcome;
 
 /**
  * Starts and stops an embedded peer. Both happen on the thread {@code embedded-peer}, so that an interrupt of the program's thread cannot
  * close a file, and so that all of the peer's threads belong to its {@link PeerThreads}.
  */
 final class Lifecycle {
+    private static final Logger LOG = LoggerFactory.getLogger(EmbeddedPeer.class);
     private static final long GRACE_MS = 2_000;
     /** The wait for threads that were asked to end. */
     private static final long JOIN_MS = 500;
@@ -62,7 +66,7 @@ final class Lifecycle {
         Thread supervisor = Threads.start("completions", completions::supervise);
         try (EmbeddedOptions parsed = EmbeddedOptions.read(options)) {
             id = parsed.config().peerId();
-            run = EmbeddedRun.start(parsed.config(), EmbeddedOptions.version(), views::follow, stopWanted::countDown);
+            run = EmbeddedRun.start(parsed.config(), EmbeddedOptions.version(), views::follow, this::fail);
             parsed.keepDirectory();
             serve();
         } catch (UsageException | PeerFailure e) {
@@ -72,21 +76,23 @@ final class Lifecycle {
         } catch (InterruptedException | RuntimeException | Error e) {
             threads.uncaughtException(Thread.currentThread(), e);
         } finally {
-            completions.add(stopFutures.stop(failure.get()));
+            List<Outcome> stops = stopFutures.stop(failure.get());
+            completions.add(stops);
             completions.close();
             Threads.join(GRACE_MS, supervisor);
             threads.finish(JOIN_MS);
             started.complete(false);
+            stops.forEach(Outcome::complete); // They are still open only if continuations block all workers.
         }
     }
 
-    private void serve() throws PeerFailure, InterruptedException {
-        submissions = new Submissions(run, completions);
+    private void serve() throws InterruptedException {
+        submissions = new Submissions(run, completions, failure::get);
         try {
             submissions.start();
             started.complete(true);
             stopWanted.await();
-            if (failure.get() == null && !run.hasExited()) {
+            if (failure.get() == null) {
                 awaitPendingWork();
             }
         } finally {
@@ -103,11 +109,14 @@ final class Lifecycle {
         submissions.awaitCommitted(deadline);
     }
 
-    private void stop() throws PeerFailure {
+    private void stop() {
         submissions.refuseMore();
         subscriptions.cancelAll();
         try {
             run.stop();
+        } catch (PeerFailure e) {
+            fail(e);
+            LOG.error("The peer failed: {}", e.getMessage());
         } finally {
             submissions.close(JOIN_MS);
             subscriptions.awaitThreads(JOIN_MS);
@@ -130,6 +139,7 @@ final class Lifecycle {
     }
 
     EmbeddedPeer.Subscription subscribe(ListenerThread<?> subscription) {
+        subscription.thread().setUncaughtExceptionHandler(threads); // The program must learn that its listener gets nothing more.
         subscriptions.add(subscription);
         return subscription;
     }

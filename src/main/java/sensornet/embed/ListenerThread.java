@@ -1,22 +1,27 @@
 package sensornet.embed;
 
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 import sensornet.base.RateLimitedLog;
+import sensornet.base.Threads;
 
 /** Calls one of the program's listeners on a thread of its own, so that the listener delays nobody else. */
-abstract sealed class ListenerThread<T> implements EmbeddedPeer.Subscription permits ReadingSubscription, ViewSubscription {
+abstract sealed class ListenerThread<T> implements EmbeddedPeer.Subscription permits JournalSubscription, ViewSubscription {
     /** How long {@link #close} waits for the thread. If the thread is still running then, it is inside the listener. */
     private static final long CLOSE_MS = 200;
 
+    interface Listener<T> {
+        void accept(T event) throws Exception;
+    }
+
     final RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(EmbeddedPeer.class));
-    private final Consumer<? super T> listener;
+    private final Listener<T> listener;
     private final Thread thread;
-    private volatile boolean isClosed;
+    private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean isInListener;
 
-    ListenerThread(String threadName, Consumer<? super T> listener) {
+    ListenerThread(String threadName, Listener<T> listener) {
         this.listener = listener;
         thread = new Thread(this::follow, threadName);
         thread.setDaemon(true);
@@ -31,18 +36,33 @@ abstract sealed class ListenerThread<T> implements EmbeddedPeer.Subscription per
     /** Returns a condition that holds once the listener has handled all that has happened before this call. */
     abstract BooleanSupplier caughtUp();
 
-    final void deliver(T event) {
+    /** Names for the log what the listener gets after it has thrown. */
+    String eventAfterFailure() {
+        return "the next event";
+    }
+
+    /** Calls the listener, unless this is closed. Returns false if the listener has thrown. */
+    final boolean deliver(T event) {
         isInListener = true;
         try {
-            if (!isClosed) {
+            if (!isClosed()) {
                 listener.accept(event);
             }
+            return true;
         } catch (Exception | Error e) {
-            log.warn("listener", "The listener on the thread " + thread.getName() + " has failed, and gets the next event: " + e, e);
+            log.warn("listener",
+                    "The listener on the thread " + thread.getName() + " has failed, and gets " + eventAfterFailure() + ": " + e, e);
+            return false;
         } finally {
             isInListener = false;
             Thread.interrupted(); // A pending interrupt would close the journal's file at the next read.
         }
+    }
+
+    /** Sleeps, but returns early if this is closed. Clears any interrupt. */
+    final void pause(long ms) {
+        Threads.sleepUnless(closed, ms);
+        Thread.interrupted();
     }
 
     final Thread thread() {
@@ -50,12 +70,12 @@ abstract sealed class ListenerThread<T> implements EmbeddedPeer.Subscription per
     }
 
     final boolean isClosed() {
-        return isClosed;
+        return closed.getCount() == 0;
     }
 
     /** Prevents further calls of the listener, without waiting. */
     final void cancel() {
-        isClosed = true;
+        closed.countDown();
         wake();
     }
 

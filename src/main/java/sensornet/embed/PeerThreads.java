@@ -15,6 +15,9 @@ import sensornet.base.Threads;
 final class PeerThreads extends ThreadGroup {
     /** The program's thread loads this class, so any thread that the logging library starts stays outside the group. */
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedPeer.class);
+    /** If a thread has failed for lack of memory, the report must wait until there is some again. */
+    private static final int REPORT_ATTEMPTS = 600;
+    private static final long REPORT_RETRY_MS = 1_000;
 
     private volatile Consumer<PeerFailure> onFailure;
 
@@ -26,16 +29,28 @@ final class PeerThreads extends ThreadGroup {
     /** A peer that has lost a thread looks alive but does only part of its work, so it must stop. */
     @Override
     public void uncaughtException(Thread thread, Throwable e) {
-        String line = "thread " + thread.getName() + " failed: " + e;
-        onFailure.accept(new PeerFailure(line, e));
-        LOG.error(line, e);
+        for (int attempt = 0; attempt < REPORT_ATTEMPTS; attempt++) {
+            try {
+                String line = "thread " + thread.getName() + " failed: " + e;
+                onFailure.accept(new PeerFailure(line, e));
+                LOG.error(line, e);
+                return;
+            } catch (OutOfMemoryError stillFull) {
+                Threads.sleep(REPORT_RETRY_MS);
+            }
+        }
     }
 
-    /** Waits for the group's other threads. It then forgets the peer, because Java 17 never frees a thread group. */
+    /** Waits for the group's other threads. It then forgets the peer, because a timer thread of the JDK may keep the group alive. */
+    @SuppressWarnings("removal")
     void finish(long waitMs) {
         Thread[] running = new Thread[activeCount()];
         Threads.join(waitMs, Arrays.copyOf(running, enumerate(running)));
         onFailure = failure -> { };
+        if (Runtime.version().feature() < 19) {
+            // There, the parent keeps a group and its class loader forever. Only a daemon group is removed when its last thread ends.
+            setDaemon(true);
+        }
     }
 
     /** Waits for a limited time, and leaves the caller's interrupt pending. Returns at once if the caller is that thread. */

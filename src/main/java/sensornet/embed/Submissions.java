@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import sensornet.EmbeddedRun;
 import sensornet.PeerFailure;
 import sensornet.base.Threads;
@@ -17,7 +18,8 @@ import sensornet.sensor.source.Reading;
 /**
  * Queues the program's readings until they are committed. The thread {@code submit} passes them to the peer's outbox, which may block. The
  * thread {@code confirm} waits for their commit. Each takes all that is waiting as one batch. A reading is never passed on twice, because
- * the outbox keeps it across failovers. Thread-safe.
+ * the outbox keeps it across failovers. A request for the last sequence number waits in the same queue, as an entry without a reading.
+ * Thread-safe.
  */
 final class Submissions {
     /** The queue's capacity counts each reading and each of its extra fields, which gives about ten megabytes. */
@@ -26,6 +28,10 @@ final class Submissions {
     private static final long RECHECK_MS = 100;
 
     private record Submission(Reading reading, CompletableFuture<Void> future) {
+    }
+
+    /** @param entries how many queue entries the batch covers, including those without a reading */
+    private record Batch(List<Submission> submissions, int entries) {
     }
 
     /** A queue entry omits its reading, which the garbage collector would otherwise have to copy until the commit. */
@@ -46,18 +52,23 @@ final class Submissions {
 
     private final EmbeddedRun run;
     private final Completions completions;
-    /** All readings that are not committed yet, oldest first. The outbox has the first {@link #accepted} of them. */
+    /** Supplies the reason why the peer has failed, or null. */
+    private final Supplier<Exception> peerFailure;
+    /** All entries that are not committed yet, oldest first. The outbox has the first {@link #accepted} of them. */
     private final Deque<Pending> open = new ArrayDeque<>();
     private List<Submission> unsent = new ArrayList<>();
     private int accepted;
     private int size;
     private long added;
+    /** The value of {@link #added} just after the newest request for the last sequence number. */
+    private long lastRequest;
     private boolean isRefusing;
     private Thread[] threads = {};
 
-    Submissions(EmbeddedRun run, Completions completions) {
+    Submissions(EmbeddedRun run, Completions completions, Supplier<Exception> peerFailure) {
         this.run = run;
         this.completions = completions;
+        this.peerFailure = peerFailure;
     }
 
     void start() {
@@ -66,54 +77,77 @@ final class Submissions {
 
     CompletableFuture<Void> add(Reading reading) throws InterruptedException {
         completions.awaitRoom();
-        Submission submission = new Submission(reading, new CompletableFuture<>());
-        return enqueue(submission) ? submission.future() : CompletableFuture.failedFuture(outcomeUnknown());
+        synchronized (this) {
+            CompletableFuture<Void> future = enqueue(1 + reading.further().size());
+            if (!isRefusing) {
+                unsent.add(new Submission(reading, future));
+            }
+            return future;
+        }
     }
 
-    private synchronized boolean enqueue(Submission submission) throws InterruptedException {
+    CompletableFuture<Long> lastSequence() throws InterruptedException {
+        completions.awaitRoom();
+        CompletableFuture<Void> reached;
+        synchronized (this) {
+            reached = enqueue(1);
+            lastRequest = added;
+        }
+        CompletableFuture<Long> last = new CompletableFuture<>();
+        reached.whenComplete((ignored, failure) -> {
+            if (failure == null) {
+                last.complete(run.committed());
+            } else {
+                last.completeExceptionally(new PeerFailure("the peer has stopped, so the last sequence is unknown", failure.getCause()));
+            }
+        });
+        return last;
+    }
+
+    /** Waits for room, and returns the new entry's future. If the peer is stopping, this adds nothing and the future has failed. */
+    private synchronized CompletableFuture<Void> enqueue(int entrySize) throws InterruptedException {
         while (size >= CAPACITY && !isRefusing) {
             wait();
         }
         if (isRefusing) {
-            return false;
+            return CompletableFuture.failedFuture(outcomeUnknown());
         }
-        if (unsent.isEmpty()) {
+        if (accepted == open.size()) {
             notifyAll();
         }
-        Pending pending = new Pending(submission.future(), 1 + submission.reading().further().size());
+        Pending pending = new Pending(new CompletableFuture<>(), entrySize);
         open.add(pending);
-        unsent.add(submission);
-        size += pending.size();
+        size += entrySize;
         added++;
-        return true;
+        return pending.future();
     }
 
     private void submitAll() {
         try {
             while (true) {
-                List<Submission> batch = takeUnsent();
-                onAccepted(batch, run.submit(batch.stream().map(Submission::reading).toList()));
+                Batch batch = takeUnsent();
+                onAccepted(batch, run.submit(batch.submissions().stream().map(Submission::reading).toList()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // The peer has stopped.
         }
     }
 
-    private synchronized List<Submission> takeUnsent() throws InterruptedException {
-        while (unsent.isEmpty()) {
+    private synchronized Batch takeUnsent() throws InterruptedException {
+        while (accepted == open.size()) {
             wait();
         }
-        List<Submission> batch = unsent;
+        Batch batch = new Batch(unsent, open.size() - accepted);
         unsent = new ArrayList<>();
         return batch;
     }
 
     /** A refused reading stays in the queue like the others. Its future has failed first, so the later success has no effect. */
-    private synchronized void onAccepted(List<Submission> batch, List<Refusal> refusals) {
+    private synchronized void onAccepted(Batch batch, List<Refusal> refusals) {
         for (Refusal refusal : refusals) {
-            completions.add(List.of(new Outcome(batch.get(refusal.index()).future(), new Refused(refusal))));
+            completions.add(List.of(new Outcome(batch.submissions().get(refusal.index()).future(), new Refused(refusal))));
         }
-        accepted += batch.size();
+        accepted += batch.entries();
         notifyAll();
     }
 
@@ -121,14 +155,24 @@ final class Submissions {
         try {
             while (true) {
                 int count = awaitAccepted();
-                BooleanSupplier isCommitted = run.barrier();
-                for (long seen = run.feed().changes(); !isCommitted.getAsBoolean(); seen = run.feed().changes()) {
-                    run.feed().awaitChange(seen, RECHECK_MS);
+                if (hasOpenRequest()) {
+                    await(run::isRecording); // Below a quorum, this peer's journal may lack what the others have committed.
                 }
+                await(run.barrier());
                 settle(count, null);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // The peer has stopped.
+        }
+    }
+
+    private synchronized boolean hasOpenRequest() {
+        return lastRequest > added - open.size();
+    }
+
+    private void await(BooleanSupplier condition) throws InterruptedException {
+        for (long seen = run.feed().changes(); !condition.getAsBoolean(); seen = run.feed().changes()) {
+            run.feed().awaitChange(seen, RECHECK_MS);
         }
     }
 
@@ -176,8 +220,8 @@ final class Submissions {
         }
     }
 
-    private static PeerFailure outcomeUnknown() {
+    private PeerFailure outcomeUnknown() {
         return new PeerFailure("the peer stopped before the reading was committed, so the outcome is unknown:"
-                + " look for the reading in the history before you submit it again");
+                + " look for the reading in the history before you submit it again", peerFailure.get());
     }
 }

@@ -10,7 +10,7 @@ final class ViewSubscription extends ListenerThread<Membership> {
     private volatile Membership delivered = ViewChanges.NONE;
 
     ViewSubscription(ViewChanges views, Consumer<? super Membership> listener) {
-        super("on-view", listener);
+        super("on-view", listener::accept);
         this.views = views;
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import sensornet.base.Internal;
 import sensornet.base.file.LiveFiles;
 import sensornet.model.Base;
 import sensornet.store.csv.Row;
@@ -99,11 +100,17 @@ public final class JournalFollower implements Closeable {
 
     /** The last entry that the journal does not hold any more. */
     private long before() throws IOException {
+        Base base = base(directory);
+        return base == null ? 0 : base.seq();
+    }
+
+    /** Returns the summary of a running peer's expired entries, or null if none have expired. */
+    @Internal
+    public static Base base(Path directory) throws IOException {
         try (FileChannel file = LiveFiles.open(directory.resolve(BaseFile.NAME))) {
-            Base base = BaseFile.read(new FileView(file));
-            return base == null ? 0 : base.seq();
+            return BaseFile.read(new FileView(file));
         } catch (NoSuchFileException e) {
-            return 0;
+            return null;
         }
     }
 

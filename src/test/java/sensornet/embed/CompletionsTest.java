@@ -18,20 +18,20 @@ class CompletionsTest {
 
     @Test
     @Tag("long")
-    void manyBrieflySleepingContinuationsGetManyWorkers() throws InterruptedException {
+    void manyBrieflySleepingContinuationsGetManyWorkersButFarFewerThanTheLimit() throws InterruptedException {
         AtomicInteger sleeping = new AtomicInteger();
         AtomicInteger most = new AtomicInteger();
-        List<Outcome> outcomes = outcomes(20_000);
+        List<Outcome> outcomes = outcomes(10_000);
         outcomes.forEach(outcome -> outcome.future().thenRun(() -> {
             most.accumulateAndGet(sleeping.incrementAndGet(), Math::max);
-            LockSupport.parkNanos(most.get() > 100 ? 0 : 30_000_000);
+            LockSupport.parkNanos(30_000_000);
             sleeping.decrementAndGet();
         }));
         Thread supervisor = Threads.start("completions", completions::supervise);
         completions.add(outcomes);
         completions.close();
         supervisor.join();
-        assertThat(most.get()).isGreaterThan(100);
+        assertThat(most.get()).isBetween(101, 400);
         assertThat(outcomes).allMatch(outcome -> outcome.future().isDone());
     }
 

@@ -6,6 +6,7 @@ import static sensornet.embed.EmbeddedGroup.await;
 import static sensornet.embed.EmbeddedGroup.awaitMembers;
 import static sensornet.embed.EmbeddedGroup.awaitReadings;
 import static sensornet.embed.EmbeddedGroup.listen;
+import static sensornet.embed.EmbeddedGroup.rows;
 import static sensornet.embed.EmbeddedGroup.submit;
 
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -200,10 +200,6 @@ class EmbeddedDeliveryTest {
             });
             assertThat(log.count("because they have expired")).isEqualTo(1);
         }
-    }
-
-    private static List<String> rows(String sensor, int from, int to) {
-        return IntStream.rangeClosed(from, to).mapToObj(n -> sensor + " " + n).toList();
     }
 
     private static List<String> join(List<String> first, List<String> second, List<String> third) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 import sensornet.FreePorts;
 import sensornet.PeerFailure;
 import sensornet.embed.EmbeddedPeer.Membership;
@@ -67,7 +68,16 @@ public final class EmbeddedGroup implements AutoCloseable {
     /** Waits for at least that many readings, and returns all as "sensor temperature". */
     public static List<String> awaitReadings(Queue<CommittedReading> readings, int count) {
         Await.until(count + " readings arrive", () -> readings.size() >= count);
-        return readings.stream().map(reading -> reading.sensor() + " " + reading.digits("temperature_c")).toList();
+        return readings.stream().map(EmbeddedGroup::row).toList();
+    }
+
+    static String row(CommittedReading reading) {
+        return reading.sensor() + " " + reading.digits("temperature_c");
+    }
+
+    /** Returns the {@link #row}s of what {@link #submit} submits. */
+    static List<String> rows(String sensor, int from, int to) {
+        return IntStream.rangeClosed(from, to).mapToObj(n -> sensor + " " + n).toList();
     }
 
     public static Membership awaitMembers(EmbeddedPeer peer, String... ids) {

@@ -12,7 +12,9 @@ import static sensornet.embed.EmbeddedGroup.submit;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -21,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +35,7 @@ import sensornet.FreePorts;
 import sensornet.PeerFailure;
 import sensornet.feed.CommittedReading;
 import sensornet.process.Await;
+import sensornet.sensor.Logged;
 
 @Tag("long")
 class EmbeddedLifecycleTest {
@@ -196,9 +200,83 @@ class EmbeddedLifecycleTest {
     }
 
     @Test
-    void peerThatItsGroupRejectsFailsWithTheReason() throws PeerFailure {
+    void peerThatItsGroupRejectsLogsTheReasonAndFailsAllFuturesWithIt() throws PeerFailure, InterruptedException {
         awaitMembers(group.start("a"), "a");
-        EmbeddedPeer b = group.start("b", "--keep-for", "30d");
-        assertThatThrownBy(() -> await(b.stopped())).cause().isInstanceOf(PeerFailure.class).hasMessageContaining("--keep-for");
+        try (Logged log = new Logged("sensornet.embed")) {
+            EmbeddedPeer b = group.start("b", "--keep-for", "30d");
+            List<CompletableFuture<?>> futures = new ArrayList<>(List.of(submit(b, "s", 1, 1), b.lastSequence()));
+            assertThatThrownBy(() -> await(b.stopped())).cause().isInstanceOf(PeerFailure.class).hasMessageContaining("--keep-for");
+            futures.addAll(List.of(submit(b, "s", 2, 2), b.lastSequence()));
+            for (CompletableFuture<?> future : futures) {
+                assertThatThrownBy(() -> await(future)).cause().isInstanceOf(PeerFailure.class).cause().hasMessageContaining("--keep-for");
+            }
+            assertThat(log.lines()).singleElement().asString().contains("The peer failed: ", "--keep-for");
+        }
+    }
+
+    @Test
+    void firstStartupMovesForeignFilesAsideAndLaterStartupsClearTheRest() throws IOException, PeerFailure {
+        Path greenhouse = Files.createDirectories(dir.resolve("data/greenhouse"));
+        Files.writeString(greenhouse.resolve("harvest.csv"), "tomatoes");
+        try (EmbeddedPeer peer = group.start("greenhouse")) {
+            await(submit(peer, "s", 1, 1));
+        }
+        group.start("greenhouse");
+        assertThat(greenhouse.resolve("moved-aside/harvest.csv")).hasContent("tomatoes");
+        assertThat(greenhouse.resolve("s.csv")).doesNotExist();
+        assertThat(greenhouse.resolve("moved-aside-2")).doesNotExist();
+    }
+
+    @Test
+    void firstStartupWithKeepDataMovesNothing() throws IOException, PeerFailure {
+        Path notes = Files.writeString(Files.createDirectories(dir.resolve("data/greenhouse")).resolve("notes.txt"), "tomatoes");
+        group.start("greenhouse", "--keep-data");
+        assertThat(notes).hasContent("tomatoes");
+    }
+
+    @Test
+    void closeFreesMoreContinuationsThanWorkersThatWaitForLaterReadings() throws PeerFailure {
+        EmbeddedPeer peer = group.start("a", "--quorum", "2");
+        List<CompletableFuture<Void>> chains = blockAllWorkers(peer, () -> submit(peer, "t", 1, 1).join());
+        CompletableFuture<Void> stopped = peer.stopped();
+        peer.close();
+        assertThat(stopped).isCompleted();
+        Await.until("all continuations have ended", () -> chains.stream().allMatch(CompletableFuture::isDone));
+    }
+
+    @Test
+    void stoppedCompletesAlthoughContinuationsBlockAllWorkers() throws PeerFailure {
+        EmbeddedPeer peer = group.start("a", "--quorum", "2");
+        CompletableFuture<Void> stopped = peer.stopped();
+        blockAllWorkers(peer, stopped::join);
+        peer.close();
+        assertThat(stopped).isCompleted();
+    }
+
+    /** The peer must lack a quorum, so that no reading is committed before its continuation is attached. */
+    private List<CompletableFuture<Void>> blockAllWorkers(EmbeddedPeer peer, Runnable blocking) throws PeerFailure {
+        AtomicInteger begun = new AtomicInteger();
+        List<CompletableFuture<Void>> chains = Stream.generate(() -> submit(peer, "s", 1, 1).thenRun(() -> {
+            begun.incrementAndGet();
+            blocking.run();
+        })).limit(2_000).toList();
+        group.start("b", "--quorum", "2");
+        Await.until("all workers are blocked", () -> begun.get() >= 1_000);
+        return chains;
+    }
+
+    @Test
+    void listenerThreadThatDiesFailsThePeer() throws PeerFailure {
+        EmbeddedPeer peer = group.start("a");
+        peer.onReading(1, reading -> {
+            throw new IllegalStateException() {
+                @Override
+                public String toString() { // Logging an exception can fail too, for example on a full heap.
+                    throw new InternalError("planted");
+                }
+            };
+        });
+        submit(peer, "s", 1, 1);
+        assertThatThrownBy(() -> await(peer.stopped())).cause().hasMessageMatching("thread on-reading failed.*planted");
     }
 }

@@ -45,11 +45,8 @@ class PublicTypesIT {
     private static final OldRelease LAST = OldRelease.values()[OldRelease.values().length - 1];
     private static final Pattern OWN_TYPE = Pattern.compile("sensornet/[\\w/$]+");
     /** The API that this release adds. */
-    private static final List<String> EMBEDDED_API = Stream.of(
-                    withMembers("EmbeddedPeer", "start id submit submit onReading onView stopped close"),
-                    withMembers("EmbeddedPeer$Subscription", "close"),
-                    withMembers("EmbeddedPeer$Membership", "EmbeddedPeer$Membership leader members recording equals hashCode toString"))
-            .flatMap(names -> names).sorted().toList();
+    private static final List<String> EMBEDDED_API = List.of("EmbeddedPeer#consume", "EmbeddedPeer#lastSequence",
+            "EmbeddedPeer$BatchListener", "EmbeddedPeer$BatchListener#accept");
     private static final Map<OldRelease, List<JApiClass>> COMPARED = new EnumMap<>(OldRelease.class);
 
     @TempDir
@@ -59,10 +56,6 @@ class PublicTypesIT {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")
     void publicApiStaysSourceAndBinaryCompatibleWithAnOldRelease(OldRelease release) throws IOException {
         assertEquals(List.of(), broken(release).stream().map(type -> type.getFullyQualifiedName() + ' ' + breaks(type)).toList());
-    }
-
-    private static Stream<String> withMembers(String type, String members) {
-        return Stream.concat(Stream.of(type), Stream.of(members.split(" ")).map(member -> type + '#' + member));
     }
 
     private static List<String> breaks(JApiClass type) {

@@ -6,6 +6,7 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
@@ -88,6 +89,8 @@ public final class ExitMarks {
                 for (Path mark : marks) {
                     Files.delete(mark);
                 }
+            } catch (NoSuchFileException e) {
+                // An embedded peer has no log directory.
             } catch (IOException | DirectoryIteratorException e) {
                 LOG.debug("marks in {} stay until they expire: {}", directory, e.toString());
             }
