@@ -203,6 +203,13 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- The database of the manual's JDBC example. -->
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>2.5.252</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Checks the layers of packages on the bytecode (ArchitectureTest). -->
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
@@ -225,13 +232,13 @@
       <resource>
         <directory>src/main/resources</directory>
         <filtering>false</filtering>
-        <excludes><exclude>version.properties</exclude></excludes>
+        <excludes><exclude>sensornet/version.properties</exclude></excludes>
       </resource>
       <resource>
         <!-- Only this one file is filtered: it carries the version and the git commit that the version option prints, and the commit's time. -->
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
-        <includes><include>version.properties</include></includes>
+        <includes><include>sensornet/version.properties</include></includes>
       </resource>
       <resource>
         <!-- Which libraries are in the jar, under which licences. -->
@@ -259,7 +266,7 @@
             </ruleSet>
           </configuration>
         </plugin>
-        <!-- Nothing is installed or deployed; Maven binds them all the same, in versions of its own. -->
+        <!-- Maven binds these to every build, and would otherwise choose their versions. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
@@ -452,11 +459,25 @@
         <configuration>
           <!-- Else the jar would keep a class that has been deleted. -->
           <forceCreation>true</forceCreation>
-          <!-- A build of 0.7.0 leaves it in target/classes, and it would silence the log of every program that uses our jar. -->
-          <excludes><exclude>logback.xml</exclude></excludes>
+          <!-- Builds of older releases leave these in target/classes, and they would hide the files of a program that uses our jar. -->
+          <excludes><exclude>logback.xml</exclude><exclude>version.properties</exclude></excludes>
           <archive>
             <manifest><mainClass>sensornet.cli.PeerCommand</mainClass></manifest>
+            <manifestEntries><Automatic-Module-Name>peer</Automatic-Module-Name></manifestEntries>
           </archive>
+        </configuration>
+      </plugin>
+      <plugin>
+        <!-- With the sources in the local repository, an IDE shows the Javadoc. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>3.4.0</version>
+        <executions>
+          <execution><phase>${release.phase}</phase><goals><goal>jar-no-fork</goal></goals></execution>
+        </executions>
+        <configuration>
+          <excludeResources>true</excludeResources>
+          <forceCreation>true</forceCreation>
         </configuration>
       </plugin>
       <plugin>
@@ -476,15 +497,14 @@
                 <exclude>META-INF/*.RSA</exclude>
                 <exclude>META-INF/sbom/**</exclude>
                 <exclude>META-INF/native-image/**</exclude>
+                <!-- These would make Aalto the XML parser of every program that uses our jar. -->
+                <exclude>META-INF/services/javax.xml.stream.*</exclude>
                 <exclude>META-INF/versions/*/module-info.class</exclude>
                 <exclude>module-info.class</exclude>
               </excludes>
             </filter>
           </filters>
           <transformers>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-              <mainClass>sensornet.cli.PeerCommand</mainClass>
-            </transformer>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
             <!-- Drops the copies of the libraries: META-INF/licenses has one text of each. -->
             <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
@@ -530,6 +550,10 @@
                 </filter>
               </filters>
               <transformers combine.children="append">
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                  <mainClass>sensornet.cli.PeerCommand</mainClass>
+                  <manifestEntries><Automatic-Module-Name>peer.bridges</Automatic-Module-Name></manifestEntries>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/sbom/application.cdx.json</resource>
                   <file>${bom.directory}/bom-bridges.json</file>
@@ -553,6 +577,10 @@
                 </filter>
               </filters>
               <transformers combine.children="append">
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                  <mainClass>sensornet.cli.PeerCommand</mainClass>
+                  <manifestEntries><Automatic-Module-Name>peer</Automatic-Module-Name></manifestEntries>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/sbom/application.cdx.json</resource>
                   <file>${bom.directory}/bom.json</file>
@@ -697,7 +725,10 @@
         <configuration>
           <configLocation>config/checkstyle.xml</configLocation>
           <propertiesLocation>config/checkstyle-exempt.properties</propertiesLocation>
-          <sourceDirectories><sourceDirectory>${project.basedir}/src</sourceDirectory></sourceDirectories>
+          <sourceDirectories>
+            <sourceDirectory>${project.basedir}/src</sourceDirectory>
+            <sourceDirectory>${project.basedir}/docs/examples</sourceDirectory>
+          </sourceDirectories>
           <includeResources>false</includeResources>
           <includeTestResources>false</includeTestResources>
         </configuration>

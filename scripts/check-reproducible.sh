@@ -60,5 +60,6 @@ compare() {
 same=0
 compare peer.jar || same=1
 compare peer-bridges.jar || same=1
+compare without-libraries-sources.jar || same=1
 compare "$(basename "$work"/one/target/sensornet_*_all.deb)" || same=1
 exit $same

@@ -26,7 +26,7 @@ public final class ThisRelease {
 
     private static String property(String name) {
         Properties properties = new Properties();
-        try (InputStream in = ThisRelease.class.getResourceAsStream("/version.properties")) {
+        try (InputStream in = ThisRelease.class.getResourceAsStream("/sensornet/version.properties")) {
             if (in != null) {
                 properties.load(in);
             }

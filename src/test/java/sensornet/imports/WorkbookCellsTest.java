@@ -1,6 +1,5 @@
 package sensornet.imports;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,9 +11,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.dhatim.fastexcel.Workbook;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +28,10 @@ class WorkbookCellsTest {
     Path directory;
 
     private Path workbook(String moreTexts, String timeCell) throws IOException {
+        return workbook(directory, moreTexts, timeCell);
+    }
+
+    static Path workbook(Path directory, String moreTexts, String timeCell) throws IOException {
         Path file = directory.resolve("lab.xlsx");
         try (OutputStream out = Files.newOutputStream(file); Workbook book = new Workbook(out, "test", "1.0")) {
             book.newWorksheet("Sheet").value(0, 0, "Time");
@@ -49,22 +49,6 @@ class WorkbookCellsTest {
     void iso8601DateCellIsImportedInTheGivenTimeZone() throws Exception {
         assertEquals(List.of("lab|2025-03-04T09:20:30Z|5.00||"),
                 Imported.of(workbook("", "<c r='A2' t='d'><v>2025-03-04T10:20:30</v></c>"), List.of("--time-zone=+01:00")).lines());
-    }
-
-    @Test
-    void workbookWithOverAMillionSharedStringsIsReadInASmallHeap() throws Exception {
-        String texts = IntStream.range(0, 1_200_000).mapToObj(i -> "<si><t>remark " + i + "</t></si>").collect(Collectors.joining());
-        Path file = workbook(texts + "<si><t>2025-03-04T10:20:30Z</t></si>", "<c r='A2' t='s'><v>1200002</v></c>");
-        Process command = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx64m",
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), "sensornet.cli.PeerCommand", "import",
-                file.toString(), "--dry-run", "--data-dir", directory.toString()).redirectErrorStream(true).start();
-        try {
-            assertTrue(command.waitFor(2, TimeUnit.MINUTES));
-            String plan = new String(command.getInputStream().readAllBytes(), UTF_8);
-            assertTrue(command.exitValue() == 0 && plan.contains("2025-03-04T10:20:30Z"), plan);
-        } finally {
-            command.destroyForcibly();
-        }
     }
 
     private Path workbookWithNotes(int columns, boolean hasIsoDates) throws IOException {

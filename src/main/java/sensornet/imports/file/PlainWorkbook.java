@@ -1,5 +1,7 @@
 package sensornet.imports.file;
 
+import com.fasterxml.aalto.stax.InputFactoryImpl;
+import com.fasterxml.aalto.stax.OutputFactoryImpl;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +15,6 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import javax.xml.stream.XMLInputFactory;
-import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
@@ -24,7 +25,8 @@ import javax.xml.stream.XMLStreamWriter;
  * cells, and keeps all shared strings in memory.
  */
 final class PlainWorkbook {
-    private final XMLInputFactory parsers = XMLInputFactory.newFactory();
+    /** Aalto is named here, because the jars leave the choice of the default XML parser to the program that embeds them. */
+    private final XMLInputFactory parsers = new InputFactoryImpl();
     private final ScratchFile texts;
     private final long packed;
     /** The byte offset of each shared string in {@link #texts}. */
@@ -89,7 +91,7 @@ final class PlainWorkbook {
 
     private void copySheet(InputStream in, OutputStream out) throws IOException, XMLStreamException {
         XMLStreamReader xml = parsers.createXMLStreamReader(in);
-        XMLStreamWriter copy = XMLOutputFactory.newFactory().createXMLStreamWriter(out, "UTF-8");
+        XMLStreamWriter copy = new OutputFactoryImpl().createXMLStreamWriter(out, "UTF-8");
         String type = "";
         while (xml.hasNext()) {
             xml.next();
