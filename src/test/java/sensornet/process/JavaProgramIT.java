@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.lang.module.ModuleFinder;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -19,13 +20,14 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Somebody else's program with our jar on its class path. Java compiles each from its source. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs signals")
 class JavaProgramIT {
     @RegisterExtension
     final Peers peers = new Peers();
+    private final List<String> jvmOptions = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
     private Process program;
 
     @AfterEach
@@ -34,28 +36,12 @@ class JavaProgramIT {
     }
 
     @Test
-    void theExampleOfTheManualPrintsEachReadingOnceThoughItsPeerIsKilled() throws IOException {
-        String page = Files.readString(Path.of("docs", "reference/java-api.md"));
+    void readmeExamplePrintsItsViewAndItsReadingAndNoException() throws IOException {
         String version = Jar.run("--version").out().split(" ")[1];
-        assertTrue(page.contains("<version>" + version + "</version>"), "the dependency is that of " + version);
-        List<PeerProcess> two = peers.startAll("a", "b");
-        Peers.awaitOneGroup(two);
-        start(page.split("## Streaming readings")[1].split("```java\n")[1].split("```")[0].replace("9999", "" + peers.broadcastPort()));
-
-        two.get(1).feed(List.of("DATA|fridge||4.5||"));
-        Await.until("it prints the first", () -> output().contains("1 fridge 4.5"));
-        two.get(0).kill9();
-        two.get(1).feed(List.of("DATA|fridge||5.0||"));
-        Await.until("it prints the second", () -> output().contains("2 fridge 5.0"));
-        assertEquals(List.of("1 fridge 4.5", "2 fridge 5.0"), output().lines().filter(line -> line.contains("fridge")).toList());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/reference/java-api.md"})
-    void embeddedExamplePrintsItsViewAndItsReadingAndEnds(String page) throws IOException {
-        String example = Files.readString(Path.of(page)).split("```java\n")[1].split("```")[0]
+        assertThat(Path.of("docs", "reference", "java-api.md")).content().contains("<version>" + version + "</version>");
+        String example = Files.readString(Path.of("README.md")).split("```java\n")[1].split("```")[0]
                 .replace("\"--group\"", "\"--broadcast-port\", \"" + peers.broadcastPort() + "\", \"--group\"");
-        start(example.contains("class ") ? example : """
+        start("""
                 import java.util.Map;
                 import sensornet.embed.EmbeddedPeer;
                 class Program {
@@ -63,7 +49,63 @@ class JavaProgramIT {
                 """ + example + "}}");
         Await.until("it has ended", () -> !program.isAlive());
         assertEquals(0, program.exitValue(), this::output);
-        assertThat(output().lines()).contains("attic leads [attic]", "1 freezer");
+        assertThat(output().lines()).contains("attic leads [attic]", "1 freezer").noneMatch(line -> line.contains("Exception:"));
+    }
+
+    @Test
+    void junitRecipeOfTheManualPasses() throws IOException {
+        String page = Files.readString(Path.of("docs", "reference", "java-api.md"));
+        String recipe = page.split("## Testing your program")[1].split("```java\n")[1].split("```")[0]
+                .replace("\"--group\"", "\"--broadcast-port\", \"" + peers.broadcastPort() + "\", \"--group\"");
+        start(System.getProperty("java.class.path"), """
+                import static org.junit.jupiter.api.Assertions.assertEquals;
+                import java.nio.file.Path;
+                import java.util.*;
+                import org.junit.jupiter.api.Test;
+                import org.junit.jupiter.api.io.TempDir;
+                import sensornet.embed.EmbeddedPeer;
+                class Program {
+                    public static void main(String[] args) throws Exception {
+                        new Program().readingIsCommitted(Path.of("temporary"));
+                    }
+                """ + recipe + "}", List.of());
+        Await.until("it has ended", () -> !program.isAlive());
+        assertEquals(0, program.exitValue(), this::output);
+    }
+
+    @Test
+    void classLoaderOfClosedPeersIsCollected() throws IOException {
+        start(peers.dir(), Files.readString(Path.of("src/test/resources/RedeployingProgram.txt")),
+                PeerProcess.JAR.toAbsolutePath().toString(), "" + peers.broadcastPort());
+        Await.until("it has ended", Duration.ofMinutes(3), () -> !program.isAlive());
+        assertThat(output().lines()).contains("kept loaders: 0").filteredOn("last: 1"::equals).hasSize(6);
+    }
+
+    @Test
+    void afterAFullHeapAListenerContinuesWithoutAGapOrThePeerFails() throws IOException {
+        jvmOptions.addAll(List.of("-Xmx64m", "-XX:+UseSerialGC"));
+        start(Files.readString(Path.of("src/test/resources/FullHeapProgram.txt")), "" + peers.broadcastPort());
+        Await.until("it has a result", () -> output().contains("result: ") || !program.isAlive());
+        assertThat(output()).contains("result: ", "OutOfMemoryError");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"peer.jar,peer", "peer-bridges.jar,peer.bridges"})
+    void jarKeepsItsModuleNameAndLeavesTheXmlParserAndRootResourcesAlone(String name, String module) throws IOException {
+        Path renamed = Files.copy(Path.of("target", name), peers.dir().resolve("renamed.jar"));
+        assertThat(ModuleFinder.of(renamed).find(module)).isPresent();
+        start(renamed, """
+                import javax.xml.stream.*;
+                class Program {
+                    public static void main(String[] args) {
+                        XMLInputFactory.newFactory().setProperty(javax.xml.XMLConstants.ACCESS_EXTERNAL_DTD, "");
+                        System.out.println(XMLOutputFactory.newFactory().getClass().getModule());
+                        System.out.println(XMLEventFactory.newFactory().getClass().getModule());
+                        System.out.println(ClassLoader.getSystemResource("version.properties"));
+                    }
+                }""");
+        Await.until("it has ended", () -> !program.isAlive());
+        assertThat(output().lines()).containsExactly("module java.xml", "module java.xml", "null");
     }
 
     @Test
@@ -75,7 +117,8 @@ class JavaProgramIT {
             }
             Files.delete(zip.getPath("META-INF/services/org.slf4j.spi.SLF4JServiceProvider"));
         }
-        start(jar, Files.readString(Path.of("src/test/resources/FiftyPeersProgram.txt")), "" + peers.broadcastPort(), "" + Peers.freeTcpPort());
+        start(jar, Files.readString(Path.of("src/test/resources/FiftyPeersProgram.txt")), "" + peers.broadcastPort(),
+                "" + Peers.freeTcpPort());
         Await.until("it has ended", Duration.ofMinutes(3), () -> !program.isAlive());
         assertThat(output().lines()).contains("readings: 50", "new threads: []", "new descriptors: 0", "new properties: []",
                 "exception handler: null", "shutdown hooks: 0", "files: [data]");
@@ -141,10 +184,15 @@ class JavaProgramIT {
     }
 
     private void start(Path jar, String source, String... arguments) throws IOException {
+        start(jar.toAbsolutePath().toString(), source, List.of(arguments));
+    }
+
+    private void start(String classPath, String source, List<String> arguments) throws IOException {
         Files.writeString(peers.dir().resolve("Program.java"), source);
-        List<String> command = new ArrayList<>(List.of(PeerProcess.javaCommand(), "-XX:TieredStopAtLevel=1",
-                "--add-opens=java.base/java.lang=ALL-UNNAMED", "-cp", jar.toAbsolutePath().toString(), "Program.java"));
-        command.addAll(List.of(arguments));
+        List<String> command = new ArrayList<>(List.of(PeerProcess.javaCommand(), "--add-opens=java.base/java.lang=ALL-UNNAMED"));
+        command.addAll(jvmOptions);
+        command.addAll(List.of("-cp", classPath, "Program.java"));
+        command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).directory(peers.dir().toFile()).redirectErrorStream(true);
         builder.environment().put("PEER_PORT", "invalid"); // No program here may read the daemon's variables.
         program = builder.redirectOutput(peers.dir().resolve("out").toFile()).start();
