@@ -123,7 +123,8 @@ final class Completions {
         try {
             workers.execute(this::work);
         } catch (OutOfMemoryError noThread) {
-            // The system allows no more threads at the moment, so the supervisor tries again.
+            // The system allows no more threads. As continuations return, a smaller pool leaves some for the peer's connections.
+            workers.setMaximumPoolSize(Math.max(MANY_WORKERS, workers.getPoolSize() / 2));
         }
     }
 

@@ -28,7 +28,7 @@ final class Lifecycle {
     private static final long CLOSE_MS = 15_000;
 
     private final PeerThreads threads = new PeerThreads(this::fail);
-    private final Completions completions = new Completions(threads.getParent());
+    private final Completions completions = new Completions(Thread.currentThread().getThreadGroup());
     private final ViewChanges views = new ViewChanges();
     private final Subscriptions subscriptions = new Subscriptions();
     private final CountDownLatch stopWanted = new CountDownLatch(1);

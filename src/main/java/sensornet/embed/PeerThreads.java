@@ -22,7 +22,7 @@ final class PeerThreads extends ThreadGroup {
     private volatile Consumer<PeerFailure> onFailure;
 
     PeerThreads(Consumer<PeerFailure> onFailure) {
-        super("sensornet");
+        super(new ThreadGroup("sensornet"), "sensornet"); // See detach for the purpose of the parent.
         this.onFailure = onFailure;
     }
 
@@ -41,15 +41,27 @@ final class PeerThreads extends ThreadGroup {
         }
     }
 
-    /** Waits for the group's other threads. It then forgets the peer, because a timer thread of the JDK may keep the group alive. */
-    @SuppressWarnings("removal")
+    /** Waits for the group's other threads. It then forgets the peer, because a library may keep a reference to the group. */
     void finish(long waitMs) {
         Thread[] running = new Thread[activeCount()];
         Threads.join(waitMs, Arrays.copyOf(running, enumerate(running)));
         onFailure = failure -> { };
         if (Runtime.version().feature() < 19) {
-            // There, the parent keeps a group and its class loader forever. Only a daemon group is removed when its last thread ends.
-            setDaemon(true);
+            detach();
+        }
+    }
+
+    /**
+     * Before Java 19, a parent keeps its groups forever, and with this group our class loader. This group must not be destroyed, though:
+     * a library that first ran on one of its threads, such as Logback at a rollover, still creates threads in it. Destroying the parent
+     * first drops its reference to this group, and then fails here, because the calling thread is still running.
+     */
+    @SuppressWarnings("removal")
+    private void detach() {
+        try {
+            getParent().destroy();
+        } catch (IllegalThreadStateException stillRunning) {
+            // This group stays usable, and can now be collected like any other object.
         }
     }
 

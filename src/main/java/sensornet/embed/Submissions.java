@@ -96,7 +96,7 @@ final class Submissions {
         CompletableFuture<Long> last = new CompletableFuture<>();
         reached.whenComplete((ignored, failure) -> {
             if (failure == null) {
-                last.complete(run.committed());
+                last.complete(run.committed()); // This may include readings that were committed after the entry left the queue.
             } else {
                 last.completeExceptionally(new PeerFailure("the peer has stopped, so the last sequence is unknown", failure.getCause()));
             }

@@ -48,18 +48,18 @@ public final class ForeignFiles {
             throw new IOException("data directory " + directory + " has files that cannot be moved into " + folder + " ("
                     + DataDirectory.reason(e) + "); nothing was deleted; choose another --peer-id or --data-dir", e);
         }
-        LOG.warn("{}: moved {} files into {}, because a peer clears its directory at each startup without --keep-data",
-                directory, names.size(), folder);
+        LOG.warn("{}: moved the files that were there into {}, because a peer clears its directory at each startup without --keep-data",
+                directory, folder);
     }
 
-    /** People name their own files "journal" too, so the file must begin with a checksum. */
+    /** People name their own files "journal" too, so the file must begin with a checksum. It is empty until the first view. */
     private static boolean hasJournal(Path directory) throws IOException {
         Path file = directory.resolve(Journal.NAME);
         if (!Files.isRegularFile(file)) {
             return false;
         }
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(START_BYTES), StandardCharsets.ISO_8859_1).matches("[0-9a-f]{8} [A-Z] ");
+            return new String(in.readNBytes(START_BYTES), StandardCharsets.ISO_8859_1).matches("([0-9a-f]{8} [A-Z] )?");
         }
     }
 

@@ -9,6 +9,7 @@ import static sensornet.embed.EmbeddedGroup.submit;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FreePorts;
 import sensornet.PeerFailure;
+import sensornet.client.ReadingProgress;
 import sensornet.feed.CommittedReading;
 import sensornet.process.Await;
 import sensornet.sensor.Logged;
@@ -74,6 +76,7 @@ class ConsumeTest {
         EmbeddedPeer peer = group.start("a");
         await(submit(peer, "s", 1, 3));
         List<List<Object>> calls = new CopyOnWriteArrayList<>();
+        long began = System.nanoTime();
         try (Logged log = new Logged("sensornet.embed")) {
             peer.consume(null, (readings, checkpoint) -> {
                 calls.add(List.of(readings, checkpoint));
@@ -88,6 +91,8 @@ class ConsumeTest {
                 table.accept(readings, checkpoint);
             });
             table.assertEventually(rows("s", 1, 5));
+            assertThat(Duration.ofNanos(System.nanoTime() - began)).as("the pause after a failure").isGreaterThan(Duration.ofSeconds(1));
+            assertThat(ReadingProgress.parse(table.checkpoint).sequence()).isEqualTo(5);
             assertThat(calls.subList(0, 3)).containsOnly(calls.get(0));
             assertThat(log.lines()).singleElement().asString().contains("gets the same readings again", "the database is down");
         }
@@ -221,6 +226,24 @@ class ConsumeTest {
             await(submit(source, "t", 2, 2));
             log.await(EXPIRED);
         }
+    }
+
+    @Test
+    void checkpointCoversAnOriginThatHadExpiredBeforeTheFirstBatch() throws PeerFailure {
+        EmbeddedPeer source = group.start("z", "--keep-for", "1s");
+        String expiredOrigin;
+        try (EmbeddedPeer early = group.start("a", "--keep-for", "1s")) {
+            await(submit(early, "s", 1, 1));
+            expiredOrigin = firstReading(early).origin();
+        }
+        Await.until("its reading has expired", () -> {
+            await(submit(source, "t", 1, 1));
+            return !firstReading(source).origin().equals(expiredOrigin);
+        });
+        table.follow(source);
+        await(submit(source, "t", 1, 1));
+        Await.until("a batch is saved", () -> table.checkpoint != null);
+        assertThat(table.checkpoint).as("so that a restart does not warn again").contains(expiredOrigin + " 1\n");
     }
 
     private static CommittedReading firstReading(EmbeddedPeer peer) {

@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -265,16 +268,57 @@ class EmbeddedLifecycleTest {
         return chains;
     }
 
+    /** Logback creates such a factory on the thread whose log line causes the first rollover. */
+    @Test
+    void threadFactoryThatALibraryCreatedOnAPeersThreadStillWorksAfterClose() throws PeerFailure, InterruptedException {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        EmbeddedPeer peer = group.start("a");
+        ThreadGroup ofPeer = Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("store") && !before.contains(thread)).findAny().orElseThrow().getThreadGroup();
+        CompletableFuture<ThreadFactory> factory = new CompletableFuture<>();
+        new Thread(ofPeer, () -> factory.complete(Executors.defaultThreadFactory())).start();
+        await(factory);
+        peer.close();
+        Await.until("the peer's threads have ended", () -> ofPeer.activeCount() == 0);
+        for (int round = 0; round < 2; round++) {
+            CompletableFuture<Void> ran = new CompletableFuture<>();
+            Thread thread = factory.join().newThread(() -> ran.complete(null));
+            thread.start();
+            thread.join();
+            assertThat(ran).isCompleted();
+        }
+    }
+
+    @Test
+    void listenerContinuesWithoutAGapAfterAnOutOfMemoryErrorOnItsThread() throws PeerFailure {
+        EmbeddedPeer peer = group.start("a");
+        await(submit(peer, "s", 1, 3));
+        Queue<CommittedReading> readings = new ConcurrentLinkedQueue<>();
+        peer.onReading(1, reading -> {
+            readings.add(reading);
+            if (readings.size() == 2) {
+                throw unloggable(new OutOfMemoryError("planted"));
+            }
+        });
+        assertThat(awaitReadings(readings, 3)).containsExactly("s 1", "s 2", "s 3");
+        assertThat(peer.stopped()).isNotDone();
+    }
+
+    /** Returns an exception that causes the error outside the listener, when it is logged. */
+    private static RuntimeException unloggable(Error error) {
+        return new IllegalStateException() {
+            @Override
+            public String toString() {
+                throw error;
+            }
+        };
+    }
+
     @Test
     void listenerThreadThatDiesFailsThePeer() throws PeerFailure {
         EmbeddedPeer peer = group.start("a");
         peer.onReading(1, reading -> {
-            throw new IllegalStateException() {
-                @Override
-                public String toString() { // Logging an exception can fail too, for example on a full heap.
-                    throw new InternalError("planted");
-                }
-            };
+            throw unloggable(new InternalError("planted"));
         });
         submit(peer, "s", 1, 1);
         assertThatThrownBy(() -> await(peer.stopped())).cause().hasMessageMatching("thread on-reading failed.*planted");

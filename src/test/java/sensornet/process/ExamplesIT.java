@@ -99,6 +99,8 @@ class ExamplesIT {
             awaitStored(sql, 400);
 
             program.destroyForcibly().waitFor();
+            // The table's key hides repeats. Under another key, a repeated reading becomes a second row.
+            sql.execute("UPDATE readings SET origin = 'marked ' || origin");
             PeerProcess winner = mergeWithLongerHistory(source, 401, 1_000);
             startConsumer(url);
             feed(winner, 1_001, 1_010);

@@ -34,6 +34,14 @@ class ForeignFilesTest {
     }
 
     @Test
+    void directoryOfAPeerThatStoppedBeforeItsFirstViewIsNotForeign() throws IOException {
+        write("lock", "parked-1");
+        Files.createFile(dir.resolve("journal"));
+        ForeignFiles.moveAside(dir);
+        assertThat(files()).containsExactlyInAnyOrder("lock", "parked-1", "journal");
+    }
+
+    @Test
     void directoryWithKeptDataIsRefusedUnchanged() throws IOException {
         write("keep-data", "fridge.csv");
         assertThatIOException().isThrownBy(() -> ForeignFiles.moveAside(dir)).withMessageContaining("will not be cleared");
