@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.alarm.ParsedRules;
@@ -32,6 +33,7 @@ import sensornet.internal.health.HostReports;
 import sensornet.logbook.Logbook;
 import sensornet.model.Member;
 import sensornet.notify.ChannelHealth;
+import sensornet.notify.NewCodes;
 import sensornet.notify.PeopleDesk;
 import sensornet.notify.delivery.LostChannels;
 import sensornet.query.SensorTable;
@@ -194,12 +196,15 @@ final class PeerHealth implements AutoCloseable {
         if (sensors.isEmpty()) {
             found.add(Finding.advice("no_readings", "", "the group has no readings", "add a sensor with peer setup"));
         }
+        List<Finding> own = HostReports.fitting(config.peerId(), ownFindings());
+        found.addAll(NewCodes.findings(logbook, alarms.notifier().phones(), Stream.concat(found.stream(), own.stream()).toList(),
+                System.currentTimeMillis()));
         // A host that is still catching up lacks the newest readings and settings. The not_recording finding already reports that.
         if (!now.isInView() && now.fetching() != null) {
             found.removeIf(each -> each.kind().equals(Finding.QUIET) || each.severity() == Finding.Severity.ADVICE);
         }
         // Add this host's findings directly, in case its report could not be written to the logbook.
-        return new FindingList(found).plus(HostReports.fitting(config.peerId(), ownFindings()));
+        return new FindingList(found).plus(own);
     }
 
     /**

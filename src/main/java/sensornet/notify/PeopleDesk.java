@@ -110,8 +110,8 @@ public final class PeopleDesk {
         Person old = newest(entries);
         Person person = new Person(old.name(), after.map(Duration::toMillis).orElse(old.afterMs()), salts.get(), bases.choose(base));
         String summary = person.name() + " has a new code, and is notified " + PersonText.when(person.afterMs());
-        List<Edit> edits = new ArrayList<>(List.of(person.edit(summary)));
-        entries.forEach(each -> edits.add(each.removal("The old code of " + each.name() + " no longer works")));
+        List<Edit> edits = new ArrayList<>(List.of(person.edit(summary), NewCodes.issued(person)));
+        edits.addAll(removals(entries, "The old code of " + old.name() + " no longer works"));
         return new Decision(person.name(), explained(summary, person), edits, Optional.of(bases.topic(person)));
     }
 
@@ -120,9 +120,14 @@ public final class PeopleDesk {
         List<Person> entries = entries(typed);
         entries.forEach(this::checkRules);
         String name = newest(entries).name();
-        List<Edit> edits = entries.stream().map(each -> each.removal("Removed " + name)).toList();
-        String text = "Removed " + name + ", who gets no more alarms.\nWarning: dashboard links stay valid until the group key is changed.";
+        List<Edit> edits = removals(entries, "Removed " + name);
+        String text = "Removed " + name + ", who gets no more alarms.\nWarning: until the group key is changed, " + name
+                + " can still view the dashboard on your network, and anybody with the owner's link can make changes.";
         return new Decision(name, text, edits, Optional.empty());
+    }
+
+    private List<Edit> removals(List<Person> entries, String summary) {
+        return entries.stream().flatMap(each -> Stream.concat(Stream.of(each.removal(summary)), NewCodes.removal(logbook, each))).toList();
     }
 
     /** Returns the person's delay and topic, without any edits. */

@@ -92,7 +92,7 @@ public final class NtfyServer implements AutoCloseable {
         reply("lab", body);
     }
 
-    private void reply(String topic, String body) throws IOException {
+    public void reply(String topic, String body) throws IOException {
         URLConnection connection = URI.create("http://" + address() + "/" + topic + "-reply").toURL().openConnection();
         connection.setDoOutput(true);
         connection.getOutputStream().write(body.getBytes(UTF_8));

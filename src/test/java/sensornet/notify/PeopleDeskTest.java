@@ -64,7 +64,7 @@ class PeopleDeskTest {
         assertEquals(1_800_000, desk.people().get(0).afterMs());
         apply(desk.setDelay("anna", Duration.ZERO));
         assertEquals(Optional.of(topic), desk.show("Anna").topic());
-        assertThat(apply(desk.remove("Anna")).text()).contains("\nWarning: dashboard links stay valid");
+        assertThat(apply(desk.remove("Anna")).text()).contains("\nWarning: until the group key is changed");
         assertNotEquals(topic, add("Anna"));
     }
 

@@ -26,6 +26,7 @@ public record Finding(String kind, Severity severity, String subject, String tex
     public static final String CHANNELS_DIFFER = "channels_differ";
     public static final String CHANNEL_ON_ONE_HOST = "channel_on_one_host";
     public static final String BUTTONS_REFUSED = "buttons_refused";
+    public static final String BUTTONS_LOCAL = "buttons_local";
     public static final String DARK_LOCAL = "dark_local";
     public static final String HOST_MISSING = "host_missing";
     public static final String PAST_LIMIT = "past_limit";

@@ -16,7 +16,7 @@ public record FindingList(List<Finding> all) {
     /** Twice the maximum number of open alarms, so that alarms cannot push other problems off the list. */
     private static final int MAX_LISTED = 4_000;
     /** Finding kinds that are listed once per subject, because hosts on different releases report them in different words. */
-    private static final Set<String> ONCE_PER_SUBJECT = Set.of(Finding.BUTTONS_REFUSED, "buttons_local", Finding.DARK_LOCAL,
+    private static final Set<String> ONCE_PER_SUBJECT = Set.of(Finding.BUTTONS_REFUSED, Finding.BUTTONS_LOCAL, Finding.DARK_LOCAL,
             "dark_stretched", "low_priority", "name_taken");
 
     /** Sorts the findings by severity (a stable sort), and removes duplicates, such as those from several hosts. */

@@ -80,8 +80,8 @@ final class NtfyConnectionCheck {
                     .meaning("alarms to " + ChannelSpec.spoken(channel) + " cannot be acknowledged with their button"));
         }
         if (traits.hasButtons() && isLoopback) {
-            found.add(Finding.advice("buttons_local", channel, "the buttons of channel " + channel + " point to localhost, which on a"
-                    + " phone is the phone itself", "run peer setup, and enter the server address that the phone uses")
+            found.add(Finding.advice(Finding.BUTTONS_LOCAL, channel, "the buttons of channel " + channel + " point to localhost, which"
+                    + " on a phone is the phone itself", "run peer setup, and enter the server address that the phone uses")
                     .meaning("the buttons in messages to " + ChannelSpec.spoken(channel) + ", such as Acknowledge, may not work"));
         }
         if (traits.darkMs() > 0 && (isLoopback || hasLocalAddress || LOCAL_NAME.matcher(host).matches())) {
