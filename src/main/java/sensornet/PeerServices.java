@@ -159,7 +159,7 @@ final class PeerServices implements AutoCloseable {
         PeerPages.serve(http, status, sources, disk, config.broadcastPort(), version, new HttpText(config.tls()));
         PeerPages.serveLogbook(http, sources, logbook, catalog, imports.desk(), summaries, health::findings,
                 new ExportRoutes(config.group(), config.peerDir(), history, logbook, catalog, delivered, this::held, alarms::isCurrent));
-        PeerPages.servePeople(http, sources, logbook, config.notifySettings(), alarms.notifier());
+        PeerPages.servePeopleAndLinks(http, sources, logbook, config.notifySettings(), alarms.notifier(), status, config.tls());
         PeerPages.serveProbes(http, sources, logbook, catalog, status, health::isMonitored);
     }
 

@@ -55,6 +55,17 @@ public final class ChangeOptions {
         return keys.isEmpty() ? byDirectory(line, PeerOptions.client(line)) : byKey(AnyPeer.search(line, TIMEOUT_MS), keys.get(0));
     }
 
+    /** Like {@link #targetBySearch}, but with a key, skips the peers whose release lacks this GET route. */
+    @Internal
+    public static ChangeTarget targetWithRoute(ParseResult line, String route) throws UsageException, IOException {
+        List<GroupKey> keys = PeerOptions.keys(line);
+        if (keys.isEmpty()) {
+            return targetBySearch(line);
+        }
+        PeerClient found = AnyPeer.search(line, TIMEOUT_MS);
+        return withKey(found.http(), found.get(route).peer(), keys.get(0));
+    }
+
     /** Returns the first peer that responds. TLS proves that the peer is a group member before the token is sent. */
     private static ChangeTarget byKey(PeerClient found, GroupKey key) throws IOException {
         IOException failure = null;

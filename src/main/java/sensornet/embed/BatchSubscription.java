@@ -27,8 +27,8 @@ final class BatchSubscription extends JournalSubscription<BatchSubscription.Batc
         try {
             return checkpoint == null ? new ReadingProgress() : ReadingProgress.parse(checkpoint);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("the checkpoint " + Texts.shown(checkpoint) + " is malformed: give the text that the listener"
-                    + " got, neither trimmed nor cut off, or null for the whole history", e);
+            throw new IllegalArgumentException("the checkpoint " + Texts.shown(checkpoint) + " is malformed: give the text that the"
+                    + " listener got, neither trimmed nor cut off, or null for the whole history", e);
         }
     }
 

@@ -22,27 +22,30 @@ public final class ChangeRequest {
     private static final String UNNAMED_AUTHOR = "page at ";
     private static final int MAX_AUTHOR = 80;
 
+    private final Caller caller;
     private final String author;
     private final byte[] body;
     private final String rawQuery;
     private Map<?, ?> members;
 
     public ChangeRequest(String author, byte[] body) {
-        this(author, body, "");
+        this(Caller.OWNER, author, body, "");
     }
 
-    private ChangeRequest(String author, byte[] body, String rawQuery) {
+    private ChangeRequest(Caller caller, String author, byte[] body, String rawQuery) {
+        this.caller = caller;
         this.author = author;
         this.body = body;
         this.rawQuery = rawQuery;
     }
 
-    static ChangeRequest read(HttpExchange exchange, InetAddress client) throws IOException {
+    static ChangeRequest read(HttpExchange exchange, InetAddress client, Caller caller) throws IOException {
         byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
         if (body.length > MAX_BODY) {
             throw new ChangeRefused(413, "the request is larger than " + (MAX_BODY >> 20) + " MiB: send less at a time");
         }
-        return new ChangeRequest(author(exchange, client), body, Objects.toString(exchange.getRequestURI().getRawQuery(), ""));
+        String author = caller.isOwner() ? author(exchange, client) : caller.linkName();
+        return new ChangeRequest(caller, author, body, Objects.toString(exchange.getRequestURI().getRawQuery(), ""));
     }
 
     private static String author(HttpExchange exchange, InetAddress client) throws ChangeRefused {
@@ -64,7 +67,11 @@ public final class ChangeRequest {
         return author.replaceFirst("^" + UNNAMED_AUTHOR, "a dashboard user at ");
     }
 
-    /** Returns the sender's self-reported name. It is unverified: the token only proves the right to make changes. */
+    Caller caller() {
+        return caller;
+    }
+
+    /** Returns the name of the sender's link. With the owner's token, it returns the sender's self-reported name, which is unverified. */
     public String author() {
         return author;
     }

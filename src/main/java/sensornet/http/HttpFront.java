@@ -15,12 +15,14 @@ import java.net.ServerSocket;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import javax.net.ssl.SSLParameters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -211,6 +213,11 @@ public final class HttpFront implements AutoCloseable {
         gate.allowChanges(token);
     }
 
+    /** Also accepts the tokens for which the function gives the name of a link. */
+    void allowNamedLinks(Function<String, Optional<String>> holderOf) {
+        gate.allowNamedLinks(holderOf);
+    }
+
     private void answer(HttpExchange exchange) throws IOException {
         stalled.begin(exchange);
         try {
@@ -238,8 +245,11 @@ public final class HttpFront implements AutoCloseable {
         }
         if (change == null && gate.admits(exchange)) {
             handlers.getOrDefault(path, handlers.get("/")).handle(exchange);
-        } else if (change != null && gate.admitsChange(exchange)) {
-            apply(change, exchange);
+        } else if (change != null) {
+            Optional<Caller> caller = gate.admitChange(exchange);
+            if (caller.isPresent()) {
+                apply(change, exchange, path, caller.get());
+            }
         }
     }
 
@@ -253,7 +263,10 @@ public final class HttpFront implements AutoCloseable {
         return host != null && !groupName.isEmpty() && host.replaceFirst("\\.?(:\\d{0,5})?$", "").equalsIgnoreCase(groupName);
     }
 
-    private void apply(Change change, HttpExchange exchange) throws IOException {
+    private void apply(Change change, HttpExchange exchange, String path, Caller caller) throws IOException {
+        if (!caller.mayPost(path)) {
+            throw new ChangeRefused(403, "the link for " + caller.linkName() + " cannot manage people or links: ask the owner");
+        }
         try {
             if (!changing.tryAcquire(CHANGE_WAIT_MS, TimeUnit.MILLISECONDS)) {
                 throw new ChangeRefused(503, "the peer is busy with " + MOST_CHANGES + " other changes: try again in a moment");
@@ -263,7 +276,7 @@ public final class HttpFront implements AutoCloseable {
             throw new ChangeRefused(503, "the peer is shutting down: try another peer");
         }
         try {
-            Answers.json(exchange, change.apply(ChangeRequest.read(exchange, client(exchange))));
+            Answers.json(exchange, change.apply(ChangeRequest.read(exchange, client(exchange), caller)));
         } finally {
             changing.release();
         }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -33,6 +34,8 @@ final class HttpGate {
     private final List<HttpToken> tokens = new ArrayList<>();
     /** Those that allow changes too. */
     private final List<HttpToken> changeTokens = new CopyOnWriteArrayList<>();
+    /** Gives the name of the link that has a token. */
+    private volatile Function<String, Optional<String>> holderOf = token -> Optional.empty();
     /** People may have been given the token of {@code --http-token-file} as a password. That of a key comes only as a link. */
     private final boolean hasOnlyLinks;
     private final Function<HttpExchange, InetAddress> client;
@@ -63,20 +66,32 @@ final class HttpGate {
         changeTokens.add(secret);
     }
 
+    void allowNamedLinks(Function<String, Optional<String>> holders) {
+        holderOf = holders;
+    }
+
+    private Optional<Caller> callerOf(String token) {
+        if (token == null) {
+            return Optional.empty();
+        }
+        return matches(changeTokens, token) ? Optional.of(Caller.OWNER) : holderOf.apply(token).map(Caller::new);
+    }
+
     /**
-     * Whether to continue with a change; otherwise the request was answered here. Only {@code Bearer} and {@link #TOKEN_HEADER}
+     * Returns who sends a change, or empty if the request was answered here. Only {@code Bearer} and {@link #TOKEN_HEADER}
      * count: a browser adds a remembered password, or its certificate, to a form of another site too.
      */
-    boolean admitsChange(HttpExchange exchange) throws IOException {
+    Optional<Caller> admitChange(HttpExchange exchange) throws IOException {
         String header = exchange.getRequestHeaders().getFirst("Authorization");
         String bearer = header != null && header.strip().regionMatches(true, 0, "Bearer ", 0, 7) ? secret(header) : null;
         String own = exchange.getRequestHeaders().getFirst(TOKEN_HEADER);
         String given = own != null ? own : bearer;
         if (given != null && !awaitTurn(exchange)) {
-            return false;
+            return Optional.empty();
         }
-        if (matches(changeTokens, given)) {
-            return true;
+        Optional<Caller> caller = callerOf(given);
+        if (caller.isPresent()) {
+            return caller;
         }
         counters.count("http_unauthorized");
         if (given != null) {
@@ -86,12 +101,12 @@ final class HttpGate {
         if (own != null) { // A 401 would make the browser forget the proxy's password.
             exchange.getResponseHeaders().set("WWW-Authenticate", TOKEN_HEADER);
             Answers.text(exchange, 403, "a change needs the change token; the token sent is wrong\n");
-            return false;
+            return Optional.empty();
         }
         exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
         Answers.text(exchange, 401, "a change needs the change token, sent as a Bearer token"
                 + (given == null ? "" : "; the token sent is wrong") + "\n");
-        return false;
+        return Optional.empty();
     }
 
     private boolean awaitTurn(HttpExchange exchange) throws IOException {
@@ -131,7 +146,7 @@ final class HttpGate {
             }
             return true;
         }
-        if (matches(tokens, given) || matches(changeTokens, given)) {
+        if (matches(tokens, given) || callerOf(given).isPresent()) {
             if (linked != null && matches(tokens, linked)) { // a cookie goes to every port of the host, so it only allows viewing
                 LinkToken.remember(exchange, linked);
             }

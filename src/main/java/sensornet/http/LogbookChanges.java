@@ -26,6 +26,18 @@ public final class LogbookChanges {
         }
     }
 
+    /** Returns a change that first waits for the logbook, and answers an IllegalArgumentException with status 400. */
+    static Change guarded(Logbook logbook, Change change) {
+        return request -> {
+            awaitCatchUp(logbook);
+            try {
+                return change.apply(request);
+            } catch (IllegalArgumentException e) {
+                throw new ChangeRefused(400, e.getMessage());
+            }
+        };
+    }
+
     /** Appends the edits without blocking, and returns the future to pass to {@link #awaitConfirmed}. */
     public static CompletableFuture<Logbook.Outcome> append(Logbook logbook, String author, List<Edit> edits) throws ChangeRefused {
         CompletableFuture<Logbook.Outcome> outcome = new CompletableFuture<>();

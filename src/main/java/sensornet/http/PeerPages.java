@@ -20,6 +20,8 @@ import sensornet.imports.undo.ImportUndo;
 import sensornet.internal.health.FindingList;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
+import sensornet.model.Member;
+import sensornet.model.View;
 import sensornet.notify.Notifier;
 import sensornet.notify.NotifySettings;
 import sensornet.notify.PeopleDesk;
@@ -34,6 +36,7 @@ import sensornet.status.StatusSource;
 import sensornet.store.TimedDisk;
 import sensornet.summary.DrillBook;
 import sensornet.summary.Summaries;
+import sensornet.tls.Tls;
 
 /** The list of all routes of a peer. A new route, or a class with the routes of one feature, is one line here. */
 public final class PeerPages {
@@ -128,11 +131,33 @@ public final class PeerPages {
         exports.serve(front);
     }
 
-    /** The paths of people need this host's channels. */
+    /** The paths of people need this host's channels, and those of links its keys. {@code tls} is null without TLS. */
+    @Internal
+    public static void servePeopleAndLinks(HttpFront front, Sources sources, Logbook logbook, NotifySettings own, Notifier notifier,
+                                           StatusSource status, Tls tls) {
+        LinkDesk links = new LinkDesk(logbook, tls == null ? List.of() : tls.keys(), () -> members(status),
+                () -> List.copyOf(status.snapshot().missing().keySet()));
+        new LinkRoutes(links).serve(front);
+        servePeople(front, sources, links, own, notifier);
+    }
+
+    /** @deprecated as in release 0.13.0, where it was no API either */
+    @Deprecated
     @Internal
     public static void servePeople(HttpFront front, Sources sources, Logbook logbook, NotifySettings own, Notifier notifier) {
+        servePeople(front, sources, new LinkDesk(logbook, List.of(), List::of, List::of), own, notifier);
+    }
+
+    private static void servePeople(HttpFront front, Sources sources, LinkDesk links, NotifySettings own, Notifier notifier) {
+        Logbook logbook = links.logbook();
         PeopleDesk desk = new PeopleDesk(logbook, own, () -> UUID.randomUUID().toString());
-        new PeopleRoutes(desk, logbook, sources.alarms(), DrillBook.of(logbook, notifier), notifier::channelFindings).serve(front);
+        new PeopleRoutes(desk, links, sources.alarms(), DrillBook.of(logbook, notifier), notifier::channelFindings).serve(front);
+    }
+
+    /** Returns the members of the last view, or none before the first. */
+    static List<Member> members(StatusSource status) {
+        View view = status.snapshot().view();
+        return view == null ? List.of() : view.members();
     }
 
     /** The paths of wired probes need to know which sensor ids are monitored. */

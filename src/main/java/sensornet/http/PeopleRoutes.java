@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import sensornet.internal.health.Finding;
 import sensornet.json.JsonWriter;
+import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.notify.ChannelHealth;
 import sensornet.notify.PeopleDesk;
@@ -20,14 +22,15 @@ import sensornet.notify.delivery.Person;
 import sensornet.summary.DrillBook;
 
 /**
- * Serves {@code /people} and its subpaths. Even {@code /people/show} needs the change token, because anyone who knows a person's ntfy topic
- * can acknowledge alarms.
+ * Serves {@code /people} and its subpaths. Even {@code /people/show} needs the owner's token, because anyone who knows a person's ntfy
+ * topic can acknowledge alarms.
  */
 final class PeopleRoutes {
     /** All routes accept these members, because {@code peer person} sends the same body to several of them. */
     private static final List<String> MEMBERS = List.of("name", "after", "base", "new_code");
 
     private final PeopleDesk desk;
+    private final LinkDesk links;
     private final Logbook logbook;
     private final AlarmService alarms;
     private final DrillBook drills;
@@ -39,9 +42,10 @@ final class PeopleRoutes {
         PeopleDesk.Decision decide() throws ChangeRefused;
     }
 
-    PeopleRoutes(PeopleDesk desk, Logbook logbook, AlarmService alarms, DrillBook drills, Supplier<List<Finding>> findings) {
+    PeopleRoutes(PeopleDesk desk, LinkDesk links, AlarmService alarms, DrillBook drills, Supplier<List<Finding>> findings) {
         this.desk = desk;
-        this.logbook = logbook;
+        this.links = links;
+        logbook = links.logbook();
         this.alarms = alarms;
         this.drills = drills;
         this.findings = findings;
@@ -51,20 +55,13 @@ final class PeopleRoutes {
         front.serve("/people", exchange -> Answers.json(exchange, list()));
         front.serveChange("/people/add", MEMBERS, guarded(r -> change(r, () -> desk.add(r.text("name"), delay(r), r.text("base", "")))));
         front.serveChange("/people/set", MEMBERS, guarded(r -> change(r, () -> set(r))));
-        front.serveChange("/people/remove", MEMBERS, guarded(r -> change(r, () -> desk.remove(r.text("name")))));
+        front.serveChange("/people/remove", MEMBERS, guarded(r -> change(r, () -> remove(r.text("name")))));
         front.serveChange("/people/show", MEMBERS, guarded(r -> json(desk.show(r.text("name")))));
         front.serveChange("/people/test", MEMBERS, guarded(this::test));
     }
 
     private Change guarded(Change change) {
-        return request -> {
-            LogbookChanges.awaitCatchUp(logbook);
-            try {
-                return change.apply(request);
-            } catch (IllegalArgumentException e) {
-                throw new ChangeRefused(400, e.getMessage());
-            }
-        };
+        return LogbookChanges.guarded(logbook, change);
     }
 
     private String list() {
@@ -92,9 +89,32 @@ final class PeopleRoutes {
 
     private PeopleDesk.Decision set(ChangeRequest request) throws ChangeRefused {
         if (request.flag("new_code")) {
-            return desk.newCode(request.text("name"), delay(request), request.text("base", ""));
+            return withoutLinks(desk.newCode(request.text("name"), delay(request), request.text("base", "")));
         }
         return desk.setDelay(request.text("name"), PersonText.delay(request.text("after")));
+    }
+
+    private PeopleDesk.Decision remove(String name) {
+        try {
+            return withoutLinks(desk.remove(name));
+        } catch (IllegalArgumentException refusal) {
+            if (links.revokeIfAny(name).isEmpty()) {
+                throw refusal;
+            }
+            String valid = PersonText.name(name);
+            throw new IllegalArgumentException(refusal.getMessage() + " (the link for " + valid + " still allows changes: revoke it under"
+                    + " 'Who can make changes' in the dashboard's menu, or with peer link --revoke " + valid + ")", refusal);
+        }
+    }
+
+    /** Also revokes the links of the person's name. Those edits come first, so that a crash cannot leave a link without its person. */
+    private PeopleDesk.Decision withoutLinks(PeopleDesk.Decision decision) {
+        return links.revokeIfAny(decision.name()).map(revocation -> {
+            List<String> lines = new ArrayList<>(decision.text().lines().toList());
+            lines.set(0, lines.get(0) + " " + revocation.summary());
+            List<Edit> edits = Stream.concat(revocation.edits().stream(), decision.edits().stream()).toList();
+            return new PeopleDesk.Decision(decision.name(), String.join("\n", lines) + revocation.warnings(), edits, decision.topic());
+        }).orElse(decision);
     }
 
     private String change(ChangeRequest request, Request action) throws ChangeRefused {

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import sensornet.alarm.AlarmDesk;
 import sensornet.catalog.CatalogDesk;
 import sensornet.catalog.LiveCatalog;
@@ -52,7 +51,7 @@ final class ProbeRoutes {
     }
 
     private ProbeOffers offers() {
-        List<String> hosts = Stream.ofNullable(status.snapshot().view()).flatMap(view -> view.members().stream())
+        List<String> hosts = PeerPages.members(status).stream()
                 .filter(member -> member.identity().reads(WireVersion.PROBES)).map(Member::id).sorted().toList();
         return new ProbeOffers(logbook, catalog.get(), sources.sensors().sensors(), hosts, Instant.now());
     }

@@ -14,8 +14,9 @@ import sensornet.logbook.Logbook;
  * token from the requester's own cookie, and a cookie never holds the change token.
  */
 final class ShareRoutes {
-    /** The maximum length of a link in characters, well below the capacity of a QR code. */
+    /** The maximum length of a link in bytes, well below the capacity of a QR code. */
     private static final int MAX_LINK = 1_500;
+    static final String VALID_PAGE = "a short address such as http://sensors.local:8080";
 
     private ShareRoutes() {
     }
@@ -29,11 +30,17 @@ final class ShareRoutes {
     private static void share(HttpExchange exchange) throws IOException {
         Query query = new Query(exchange, "page");
         String page = query.text("page", "");
-        String link = page + "/" + tokenQuery(exchange);
-        if (!page.matches("https?://[\\w.:\\[\\]-]+(/[^\\s?#]*)?") || link.length() > MAX_LINK) {
-            throw query.refuse("page", "a short address such as http://sensors.local:8080");
+        String path = "/" + tokenQuery(exchange);
+        if (!isLink(page, path)) {
+            throw query.refuse("page", VALID_PAGE);
         }
-        Answers.json(exchange, withQrCode(new JsonWriter().beginObject(), link).endObject().toString());
+        Answers.json(exchange, withQrCode(new JsonWriter().beginObject(), page + path).endObject().toString());
+    }
+
+    /** Returns whether the page is a dashboard's address, and is short enough for a QR code once the path is appended. */
+    static boolean isLink(String page, String path) {
+        return page.matches("https?://[\\w.:\\[\\]-]+(/[^\\s?#]*)?")
+                && (page + path).getBytes(StandardCharsets.UTF_8).length <= MAX_LINK;
     }
 
     /** Adds the link and the rows of its QR code to the open JSON object. */

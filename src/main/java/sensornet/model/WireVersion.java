@@ -26,8 +26,11 @@ public final class WireVersion {
     /** Release 0.12.0. Adds no message, but signals that a peer reads the wired probes that were added on the dashboard. */
     @Internal
     public static final int PROBES = 9;
+    /** Release 0.14.0. Adds no message, but signals that a peer accepts the tokens of named links. */
+    @Internal
+    public static final int LINKS = 10;
     /** The highest version that this release can read. */
-    public static final int NEWEST = PROBES;
+    public static final int NEWEST = LINKS;
 
     private WireVersion() {
     }

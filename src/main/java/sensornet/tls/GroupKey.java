@@ -16,9 +16,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import sensornet.base.Internal;
 
 /**
- * A group's shared secret: 256 random bits. The CA's private key and the two dashboard tokens are derived from it with HKDF-SHA256 (RFC
+ * A group's shared secret: 256 random bits. The CA's private key and the dashboard's tokens are derived from it with HKDF-SHA256 (RFC
  * 5869). Each uses its own label, so none reveals anything about another. Immutable.
  */
 public final class GroupKey {
@@ -121,6 +122,12 @@ public final class GroupKey {
     /** Returns the token that grants read and write access to the dashboard. */
     public String changeToken() {
         return HexFormat.of().formatHex(derive("change token", TOKEN_BYTES));
+    }
+
+    /** Returns the change token of the named link with this salt. Phones store the token, so its derivation must never change. */
+    @Internal
+    public String linkToken(String salt) {
+        return HexFormat.of().formatHex(derive("link token " + salt, TOKEN_BYTES));
     }
 
     byte[] derive(String label, int length) {

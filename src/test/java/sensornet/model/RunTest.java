@@ -39,7 +39,7 @@ class RunTest {
     void anIncarnationSaysWhatItsProcessCanRead() {
         assertTrue(Identity.drawn("a", 0).readsFurther());
         assertTrue(Identity.drawn("a", -1).readsFurther());
-        assertEquals("a/5e4509123456789a", Identity.drawn("a", 0xdef123456789aL).toString());
+        assertEquals("a/5e450a123456789a", Identity.drawn("a", 0xdef123456789aL).toString());
         assertTrue(new Identity("a", 0x5e4503L << 40).readsFurther(), "a later release");
         assertFalse(new Identity("a", 0x5e4501L << 40).readsFurther());
         assertFalse(new Identity("a", 0x123456789abcdef0L).readsFurther(), "the release before");

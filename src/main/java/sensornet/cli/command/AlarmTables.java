@@ -212,7 +212,7 @@ final class AlarmTables {
                 Instant.parse((String) alarm.get("until"))).toMillis());
     }
 
-    private static String time(Object iso) {
+    static String time(Object iso) {
         return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss",
                 Locale.ROOT).format(Instant.parse((String) iso).atZone(ZoneId.systemDefault()));
     }

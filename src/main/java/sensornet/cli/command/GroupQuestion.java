@@ -34,7 +34,10 @@ final class GroupQuestion {
     }
 
     static <T> T post(ParseResult line, String path, String json, Function<Answer, T> reader) throws UsageException, IOException {
-        ChangeTarget target = ChangeOptions.target(line);
+        return post(ChangeOptions.target(line), path, json, reader);
+    }
+
+    static <T> T post(ChangeTarget target, String path, String json, Function<Answer, T> reader) throws UsageException, IOException {
         return Answer.read(new HttpText.Said(target.page(), target.post(path, json), null), reader);
     }
 }

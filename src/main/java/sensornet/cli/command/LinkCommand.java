@@ -3,49 +3,131 @@ package sensornet.cli.command;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.cli.ChangeOptions;
 import sensornet.cli.ChangeTarget;
+import sensornet.cli.PathText;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
+import sensornet.cli.Table;
 import sensornet.cli.UsageException;
 import sensornet.cli.setup.QrPicture;
+import sensornet.client.Answer;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
+import sensornet.json.JsonWriter;
+import sensornet.notify.PersonText;
 
-/** The {@code link} command, which prints the dashboard's URL with its token, as text and as a QR code. */
+/** The {@code link} command, which prints the dashboard's URL with its token, as text and as a QR code, and manages named links. */
 public final class LinkCommand implements Subcommand {
     private static final int TIMEOUT_MS = 10_000;
+    private static final String LINKS = "/links";
+    private static final String CHANGE = "--change";
+    private static final String FOR = "--for";
+    private static final String REVOKE = "--revoke";
+    private static final String LIST = "--list";
 
     @Override
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("link");
         ChangeOptions.addTo(spec);
-        spec.addOption(OptionSpec.builder("--change")
-                .description("Print a link that also allows changes: acknowledge alarms, add rules, name sensors.").build());
+        spec.addOption(OptionSpec.builder(CHANGE)
+                .description("Print the owner's link, which allows every change: acknowledge alarms, add rules, manage people.").build());
+        spec.addOption(named(FOR, "Print a colleague's own link, and add it if it does not exist. It allows every change, except to people"
+                + " and links, and the logbook shows each change under that name."));
+        spec.addOption(named(REVOKE, "Stop that name's link from allowing changes, on all hosts."));
+        spec.addOption(OptionSpec.builder(LIST).description("List the names that have a link.").build());
         spec.usageMessage().header("Shows the dashboard's URL with its token, and a QR code for a phone.", "",
                 "  java -jar peer.jar link --key-file group.key", "      a read-only link",
-                "  java -jar peer.jar link --key-file group.key --change", "      a link that also allows changes", "");
+                "  java -jar peer.jar link --key-file group.key --change", "      the owner's link, which also allows changes",
+                "  java -jar peer.jar link --key-file group.key --for Anna", "      a colleague's link, which you can revoke", "");
         return spec;
+    }
+
+    private static OptionSpec named(String option, String description) {
+        return OptionSpec.builder(option).type(String.class).paramLabel("NAME").description(description).build();
     }
 
     @Override
     public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
-        boolean change = line.hasMatchedOption("--change");
+        List<String> modes = Stream.of(CHANGE, FOR, REVOKE, LIST).filter(line::hasMatchedOption).toList();
+        if (modes.size() > 1) {
+            throw new UsageException(String.join(" and ", modes) + " cannot be combined: give only one of them");
+        }
+        if (modes.contains(LIST)) {
+            return GroupQuestion.show(line, LINKS, TIMEOUT_MS, json -> list(new Answer(json)), out);
+        }
+        if (modes.contains(REVOKE)) {
+            revoke(line, out);
+        } else if (modes.contains(FOR)) {
+            printNamedLink(line, out, err);
+        } else {
+            printSharedLink(line, out, err);
+        }
+        return OK;
+    }
+
+    private static void printSharedLink(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
+        boolean change = line.hasMatchedOption(CHANGE);
         ChangeTarget target = target(line, change);
-        // With a group key, the TLS port also serves plain HTTP, which the link uses.
-        String url = HttpText.url(target.viewToken().isEmpty() ? target.page() : target.page().replaceFirst("^https://", ""));
-        String link = byGroupName(url, target) + "/" + (target.viewToken().isEmpty() ? "" : "?token=" + target.viewToken())
-                + (change ? "#change=" + target.token() : "");
+        print(page(target) + "/" + (target.viewToken().isEmpty() ? "" : "?token=" + target.viewToken())
+                + (change ? "#change=" + target.token() : ""), out, err);
+    }
+
+    private static void printNamedLink(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
+        String name = name(line, FOR);
+        ChangeTarget target = ChangeOptions.targetWithRoute(line, LINKS);
+        String body = new JsonWriter().beginObject().member("name", name).member("page", page(target)).endObject().toString();
+        Answer answer = GroupQuestion.post(target, LINKS + "/add", body, reply -> reply.require("link"));
+        print(Table.printable(answer.text("link")), out, err);
+        printText(answer, out);
+    }
+
+    private static void revoke(ParseResult line, PrintStream out) throws UsageException, IOException {
+        String body = new JsonWriter().beginObject().member("name", name(line, REVOKE)).endObject().toString();
+        ChangeTarget target = ChangeOptions.targetWithRoute(line, LINKS);
+        printText(GroupQuestion.post(target, LINKS + "/remove", body, reply -> reply.require("text")), out);
+    }
+
+    /** Rejects an invalid name before a peer is contacted. */
+    private static String name(ParseResult line, String option) throws UsageException {
+        String typed = line.matchedOptionValue(option, "");
+        PathText.checkLetters("'" + Table.printable(typed) + "'", typed);
+        try {
+            return PersonText.name(typed);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage());
+        }
+    }
+
+    private static String list(Answer answer) {
+        List<Answer> links = answer.require("links").each("links", link -> link);
+        Table table = new Table("link for", "since", "added by");
+        links.forEach(link -> table.row(link.text("name"), AlarmTables.time(link.text("since")), link.text("by")));
+        return links.isEmpty() ? "The group has no named link. Add one with: link --for NAME\n" : table.toString();
+    }
+
+    private static void printText(Answer answer, PrintStream out) {
+        answer.text("text").lines().map(Table::printable).forEach(out::println);
+    }
+
+    private static void print(String link, PrintStream out, PrintStream err) {
         out.println(link);
         QrPicture.print(link, out);
         if (link.matches("https?://(127\\.|localhost|\\[::1]).*")) {
             err.println("peer: this address works on this machine only: for a phone, start the peers with --bind and --key-file, or with"
                     + " --http-bind");
         }
-        return OK;
+    }
+
+    /** Returns the dashboard's URL, without a path. */
+    private static String page(ChangeTarget target) throws IOException {
+        // With a group key, the TLS port also serves plain HTTP, which the link uses.
+        String url = HttpText.url(target.viewToken().isEmpty() ? target.page() : target.page().replaceFirst("^https://", ""));
+        return byGroupName(url, target);
     }
 
     /** Finds the peer to link to. A read-only link to a group without a key needs no token, so any peer that responds will do. */

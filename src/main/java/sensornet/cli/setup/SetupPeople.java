@@ -132,8 +132,8 @@ record SetupPeople(HostOptions options, Prompter prompter) {
             options.set(Opt.NOTIFY, options.all(Opt.NOTIFY).stream().filter(channel -> !nameOf(channel).equals(name)).toList());
             prompter.say(name + " gets no more alarms once every host has the new join line. Their read-only link works until"
                     + " there is a new"
-                    + " key.\nTo replace the key, choose 'Revoke access'. A new key is also needed if " + name + " has a link"
-                    + " with write access.");
+                    + " key.\nTo replace the key, choose 'Revoke access'. A new key is also needed if " + name + " has your own link."
+                    + " Revoke a named link with: peer link --revoke " + name);
         }
         if (channels.stream().anyMatch(channel -> gone.contains(nameOf(channel)) && HostChannels.has(channel, "dark"))) {
             prompter.say("Warning: you removed a topic that is notified when all hosts are down."

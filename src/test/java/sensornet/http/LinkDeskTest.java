@@ -1,0 +1,53 @@
+package sensornet.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.MemoryLogbooks;
+import sensornet.tls.GroupKey;
+
+class LinkDeskTest {
+    private static final GroupKey KEY = GroupKey.parse("sensornet-key-" + "07".repeat(32) + "-1d979eda").get(0);
+
+    private final MemoryLogbooks logbooks = new MemoryLogbooks(() -> 0);
+    private final Logbook logbook = logbooks.host("a");
+    private final LinkDesk desk = new LinkDesk(logbook, List.of(KEY), List::of, () -> List.of("failed"));
+
+    private void apply(List<Edit> edits) {
+        logbook.append("maria", edits, outcome -> { });
+    }
+
+    /** Phones store their tokens, so later releases must read this entry and derive this token. */
+    @Test
+    void storedLinkKeepsItsToken() {
+        apply(List.of(Edit.put("link", "salt", Map.of("name", "Anna"))));
+        assertThat(NamedLink.holderOf("33ee42ec2e98903ae0f3720c9fee4284", logbook, List.of(KEY))).contains("Anna");
+        assertThat(NamedLink.holderOf(KEY.viewToken(), logbook, List.of(KEY))).isEmpty();
+    }
+
+    @Test
+    void thirtyFirstLinkIsRefusedButExistingOnesAreStillShown() {
+        for (int n = 1; n <= 30; n++) {
+            apply(desk.add("Person" + n).edits());
+        }
+        assertThatIllegalArgumentException().isThrownBy(() -> desk.add("Anna")).withMessageContaining("at most 30");
+        assertEquals(List.of(), desk.add("person7").edits());
+        apply(desk.revoke("Person7").edits());
+        assertThat(desk.obstacle()).isEmpty();
+    }
+
+    @Test
+    void revocationNamesHostsThatAreOffOrHaveFailedButNotRetiredOnes() {
+        logbooks.view("a", "b");
+        List.of("a", "b", "off", "retired").forEach(host -> apply(List.of(Edit.put("host.permanent", host, Map.of()))));
+        apply(List.of(Edit.put("retire", "retired", Map.of())));
+        apply(desk.add("Mary O'Neil").edits());
+        assertThat(desk.revoke("Mary-ONeil").warnings()).startsWith("\nWarning: ").endsWith(": failed, off.");
+    }
+}
