@@ -52,6 +52,7 @@ test('the command of a finding selects the button, however the remedy is worded'
     'Fix it, and use “Send a test” under Alarms.');
   assert.match(shown('phone_unanswered', 'any words', 'peer alarm test'), /with “Send a test” under Alarms, and tap/);
   assert.match(shown('phone_unanswered', 'any words', 'peer person test fz'), /with “Edit” beside fz under Alarms, and tap/);
+  assert.match(shown('phone_unconfirmed', 'any words', 'peer person test fz'), /“Edit” beside fz under Alarms, ring the phone/);
   assert.equal(shown('probe_unwatched', 'run sudo peer setup --sensor-option a:map=b:c', 'peer setup'),
     'Run sudo peer setup --sensor-option a:map=b:c.');
   assert.match(shown('probe_unwatched', 'run peer name a fz'), /on its tile/);

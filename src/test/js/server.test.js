@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {recall, remember} from '../../main/resources/page/common/access.js';
+import {mayChange, recall, remember, setHolder} from '../../main/resources/page/common/access.js';
 import {ask, Refusal, tell} from '../../main/resources/page/common/server.js';
 
 const challenge = (kind, type = 'text/plain') => new Response('<html>no',
@@ -27,6 +27,19 @@ test('only the challenge of an older host makes the dashboard send its token as 
 test('a token that a host refuses is forgotten', async () => {
   assert.deepEqual(await change(challenge('Sensornet-Token')), [['secret'], 'Nothing was changed', '']);
   assert.deepEqual(await change(challenge('Bearer'), challenge('Bearer')), [['secret', 'Bearer secret'], 'Nothing was changed', '']);
+});
+
+test('a named token that a host refuses is kept, but allows no change until a host accepts it', async () => {
+  setHolder('Anna');
+  assert.deepEqual([await change(challenge('Sensornet-Token')), mayChange()], [[['secret'], 'Nothing was changed', 'secret'], false]);
+  setHolder('Anna');
+  assert.equal(mayChange(), true);
+  setHolder('');
+});
+
+test('the 403 of a route for the owner keeps the write access', async () => {
+  assert.deepEqual(await change(new Response('ask the owner', {status: 403})), [['secret'], 'ask the owner', 'secret']);
+  assert.equal(mayChange(), true);
 });
 
 test('the error of a proxy keeps the token, and its HTML is not shown', async () => {

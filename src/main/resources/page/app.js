@@ -1,7 +1,7 @@
 // Asks the peer every two seconds, and at once when somebody has changed what is shown. Everything is drawn from here, one round at a time.
 
 import {cameFrom, keepTargets, moveIfDead, moveIfStalled, setGroupName} from './common/move.js';
-import {isWall} from './common/access.js';
+import {isWall, offeredToken} from './common/access.js';
 import * as addsensor from './sensors/addsensor.js';
 import * as alarms from './alarms/alarms.js';
 import {board, refreshBoard} from './model/board.js';
@@ -12,6 +12,7 @@ import * as dialog from './common/dialog.js';
 import * as download from './charts/download.js';
 import {hostsOf, showGroup, showOffline, steady} from './alarms/group.js';
 import {refreshFindings} from './alarms/health.js';
+import {identify, recheck} from './common/holder.js';
 import * as homescreen from './common/homescreen.js';
 import * as hosts from './hosts/hosts.js';
 import * as imports from './logbook/imports.js';
@@ -56,6 +57,7 @@ async function round(isFirst) {
   shownAt = Date.now();
   alarms.showAlarms();
   dialog.showAccess();
+  if (!isWall) recheck();
   if (!isWall) homescreen.show();
   if (!isWall && (isFirst || !document.hidden)) await details(status);
   document.body.classList.remove('loading');
@@ -101,6 +103,7 @@ function soon() {
 }
 
 onChange(soon);
+if (!isWall || offeredToken) identify();
 (isWall ? [await import('./sensors/wall.js')] : [views, menus, alarms, overview, tiles, sensor, channels, charts, download, dialog, notes, past, rules, settings, summary, story, homescreen, addsensor]).forEach(module => module.listen());
 if (isWall) setInterval(() => !document.hidden && Math.abs(Date.now() - shownAt) > STALE_MS && showOffline(''), 1000);
 document.addEventListener('visibilitychange', soon);

@@ -1,5 +1,6 @@
 // The "Notifications" card: the status of each channel, and the drill that tests whether people hear their phones.
 
+import {linkName} from '../common/access.js';
 import {board} from '../model/board.js';
 import {act, commit, entry, form, menu} from '../common/dialog.js';
 import {$, button, make, names, refill} from '../common/dom.js';
@@ -30,7 +31,7 @@ export async function refresh() {
 export function show() {
   /** @type {Channel[]} */
   const channels = board.channels;
-  refill($('channels'), JSON.stringify([channels, drill.phones]), () => channels.length ? channels.map(channelRow)
+  refill($('channels'), JSON.stringify([channels, drill.phones, linkName()]), () => channels.length ? channels.map(channelRow)
     : [entry('No notifications are set up, so alarms appear only here.', 'Run peer setup on each host to get alarms on your phone.')]);
   $('test').hidden = !channels.length;
   refill($('drill'), JSON.stringify([drill, midnight(now())]), () => drill.schedule || drill.phones.length ? [drillRow()] : []);
@@ -75,6 +76,7 @@ function channelRow(channel) {
     problem && `Last attempt: ${problem}.`, !person && 'To change this channel, run peer setup on each host.']
     .filter(text => text).join(' ');
   if (!person) return entry(name === kind ? name : `${name} (${kind})`, state, tag);
+  if (linkName()) return entry(name, state, tag); // Only the owner manages people.
   const newCode = button('New code', async () => (await loadPeople()).newCode(person), {class: 'main'});
   const edit = button('Edit', async () => (await loadPeople()).edit(person, after), {'aria-label': 'Edit ' + name});
   return entry(name, state, tag, hosts.length ? null : newCode, edit);
@@ -102,4 +104,5 @@ function setDrill() {
 
 export function listen() {
   $('add-person').addEventListener('click', async () => (await loadPeople()).add());
+  $('links').addEventListener('click', async () => (await import('./links.js')).list());
 }

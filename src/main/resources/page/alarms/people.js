@@ -4,6 +4,7 @@ import {mayChange} from '../common/access.js';
 import {caution, cautions, commit, field, form, inform, learnMore, menu, select} from '../common/dialog.js';
 import {button, make, say} from '../common/dom.js';
 import {delayText} from './limitfields.js';
+import * as links from './links.js';
 import {splitResponse} from '../common/responses.js';
 import {ask, attempt, tell} from '../common/server.js';
 import {invitation, qrCode} from '../common/settings.js';
@@ -20,6 +21,14 @@ const QUOTA_NOTE = 'ntfy.sh allows your site 250 messages a day in total, and ea
 
 /** @type {() => Promise<Group>} */
 const askGroup = () => ask('people').catch(() => /** @type {Group} */ ({bases: [], obstacle: NO_ANSWER, public_server: false}));
+
+/** @type {(name: string) => Promise<{hasLink: boolean, canGetLink: boolean}>} An older host has no links. */
+async function askLinks(name) {
+  /** @type {{links: {name: string}[], obstacle: string | null}} */
+  const group = await ask('links').catch(() => ({links: /** @type {{name: string}[]} */ ([]), obstacle: NO_ANSWER}));
+  const hasLink = group.links.some(link => link.name.toLowerCase() === name.toLowerCase());
+  return {hasLink, canGetLink: hasLink || !group.obstacle};
+}
 
 /** @type {(value: string, group: Group) => Element[]} */
 function delayFields(value, group) {
@@ -150,16 +159,24 @@ export async function add() {
 
 /** @param {string} name */
 export async function newCode(name) {
-  const about = `The old code stops working, and ${name} gets no alarms until the phone subscribes with the new code.`;
+  const {hasLink} = await askLinks(name);
+  const about = `The old code stops working, and ${name} gets no alarms until the phone subscribes with the new code.`
+    + (hasLink ? ` The link for ${name} is revoked too.` : '');
+  const next = hasLink ? [button('Next: new link', () => links.show(name), {class: 'main'})] : [];
   askForTopic(await askGroup(), {title: `A new code for ${name}`, about, action: 'New code', fields: []},
-    async ({base}) => showNewCode(await tell('people/set', {name, base, new_code: true})));
+    async ({base}) => showNewCode(await tell('people/set', {name, base, new_code: true}), ...next));
+}
+
+/** @type {(title: string, about: string, show: () => Promise<void>) => void} Asks a read-only browser for the owner's link first. */
+function asOwner(title, about, show) {
+  if (mayChange()) show();
+  else form({title, about, action: 'Show', send: show});
 }
 
 /** @param {string} name */
 function showCode(name) {
   const show = () => inform(titleOf(name), async () => instructions(await tell('people/show', {name}), false));
-  if (mayChange()) show();
-  else form({title: titleOf(name), about: 'Anyone with this code can acknowledge alarms.', action: 'Show', send: show});
+  asOwner(titleOf(name), 'Anyone with this code can acknowledge alarms.', show);
 }
 
 /** @type {(name: string, seconds: number) => Promise<void>} */
@@ -169,18 +186,22 @@ async function changeDelay(name, seconds) {
     send: (/** @type {Values} */ {after}) => commit('people/set', {name, after})});
 }
 
-/** @param {string} name */
-function remove(name) {
+/** @type {(name: string, hasLink: boolean) => void} */
+function remove(name, hasLink) {
   form({title: `Remove ${name}`, action: 'Remove',
-    about: 'This person gets no more notifications, and the buttons in earlier messages stop working.',
+    about: 'This person gets no more notifications, and the buttons in earlier messages stop working.'
+      + (hasLink ? ` The link for ${name} is revoked too.` : ''),
     send: () => commit('people/remove', {name})});
 }
 
-/** @type {(name: string, seconds: number) => void} */
-export function edit(name, seconds) {
+/** @type {(name: string, seconds: number) => Promise<void>} */
+export async function edit(name, seconds) {
+  const {hasLink, canGetLink} = await askLinks(name);
+  const giveAccess = () => asOwner(`Write access for ${name}`, 'Anyone with this link can change limits.', () => links.show(name));
   menu(name, 'Changes apply to all hosts immediately.', [
     ['Change the delay', () => changeDelay(name, seconds)],
     ['Show the code, or ring the phone', () => showCode(name)],
+    ...canGetLink ? [[hasLink ? 'Show the link with write access' : 'Give write access', giveAccess]] : [],
     ['New code', () => newCode(name)],
-    ['Remove', () => remove(name)]]);
+    ['Remove', () => remove(name, hasLink)]]);
 }

@@ -23,7 +23,8 @@ export async function refresh() {
 
 function check() {
   form({title: 'Daily check', about: 'This records that you have looked at the values, and when. The report shows it for each day.',
-    action: 'Checked', needsName: true, send: (/** @type {Record<string, string>} */ {author}) => commit('summary/check', {by: author})});
+    action: 'Checked', needsName: true, isSigned: true,
+    send: (/** @type {Record<string, string>} */ {author}) => commit('summary/check', {by: author})});
 }
 
 function add() {

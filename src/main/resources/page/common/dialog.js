@@ -1,11 +1,12 @@
 // Everything that changes something goes through here: one dialog, and one line that says what was done.
 
-import {mayChange, recall, remember, unlock} from './access.js';
+import {isRefused, linkName, mayChange, recall, remember, takeToken, unlock} from './access.js';
 import {$, button, make, say} from './dom.js';
+import {checkHolder} from './holder.js';
 import {numbersIn} from './numberfield.js';
 import {withProbeLabels} from './probelabels.js';
 import {showResponse, showWarning, withSummary} from './responses.js';
-import {Refusal, tell} from './server.js';
+import {Refusal, refusedLinkText, tell} from './server.js';
 import {refresh} from './state.js';
 
 export const field = (label, input, hint) => make('label', {class: 'field'}, make('span', {}, label), input, hint ? make('small', {}, hint) : null);
@@ -61,7 +62,7 @@ export async function inform(title, load, ...further) {
 function tokenBox() {
   const input = make('input', {name: 'token', autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'});
   return make('div', {class: 'locked'},
-    make('p', {}, 'This browser is read-only. Ask the owner to make this change, or to send you the link that allows changes.'),
+    make('p', {}, 'This browser is read-only. ' + (isRefused() ? refusedLinkText() : 'Ask the owner to make this change, or to send you a link that allows changes.')),
     make('details', {}, make('summary', {}, 'I am the owner'), 'On a device with write access, choose Menu, then “Allow changes on another device”. Or run ',
       make('code', {}, 'sudo peer link --change'), ' on the host ', make('b', {}, $('peer').textContent),
       ' (with ', make('code', {}, '--key-file'), ' if the peer was started with that option).'),
@@ -74,14 +75,22 @@ function tokenBox() {
  *
  * @param send gets the values by their names, and makes the change
  * @param isChange false if it only reads, and so needs no token
+ * @param isSigned true if the typed name is recorded even with a named link, because several people may share the device
  */
-export function form({title, about, fields = [], action, send, isChange = true, needsName = false}) {
+export function form({title, about, fields = [], action, send, isChange = true, needsName = false, isSigned = false}) {
   const isLocked = () => isChange && !mayChange();
   const locked = tokenBox(), problem = make('p', {class: 'problem', role: 'alert'}), submit = make('button', {class: 'main'}, action);
-  const author = make('input', {name: 'author', maxlength: 60, autocomplete: 'name', required: needsName, value: recall('author')});
+  const author = make('input', {name: 'author', maxlength: 60, autocomplete: 'name', required: needsName,
+    value: recall('author') || (isSigned ? linkName() : '')});
+  const authorField = field(needsName ? 'Your name' : 'Your name, for the logbook (optional)', author);
   const box = make('form', {}, about ? make('p', {class: 'about'}, typeof about === 'string' ? withProbeLabels(about) : about) : null, locked, ...fields,
-    isChange ? field(needsName ? 'Your name' : 'Your name, for the logbook (optional)', author) : null, problem, make('p', {class: 'buttons'}, button('Cancel', close), submit));
-  locked.hidden = !isLocked();
+    isChange ? authorField : null, problem, make('p', {class: 'buttons'}, button('Cancel', close), submit));
+  function fitAccess() {
+    locked.hidden = !isLocked();
+    if (mayChange() && linkName() && !isSigned) authorField.remove();
+  }
+  fitAccess();
+  if (isChange && isRefused()) checkHolder().then(fitAccess); // The host may have caught up since it refused the link.
   function showProblem(text) {
     say(problem, text);
     problem.scrollIntoView({block: 'nearest'}); // On a small screen, the buttons stay visible while the form scrolls.
@@ -96,8 +105,9 @@ export function form({title, about, fields = [], action, send, isChange = true, 
       }
       values[input.name] = number;
     }
-    if (isLocked() && !unlock(values.token)) return showProblem('That is not the link that allows changes. The right one has “change=” in it.');
-    remember('author', author.value.trim());
+    const isRetry = isRefused() && !values.token;
+    if (isLocked() && !isRetry && !unlock(values.token)) return showProblem('That is not the link that allows changes. The right one has “change=” in it.');
+    if (author.isConnected) remember('author', author.value.trim());
     submit.disabled = true;
     say(problem, '');
     try {
@@ -109,7 +119,8 @@ export function form({title, about, fields = [], action, send, isChange = true, 
       else showWarning(error.message);
     } finally {
       submit.disabled = false;
-      locked.hidden = !isLocked();
+      fitAccess();
+      if (values.token && mayChange()) checkHolder();
       refresh();
     }
   });
@@ -147,12 +158,21 @@ export async function perform(title, send) {
 export const done = (text, undo) => showResponse(text, undo && (() => act('Undo', ...undo)));
 
 export function showAccess() {
-  say($('access'), mayChange() ? 'Write access.' : 'Read-only.');
+  const granted = linkName() ? `Write access as ${linkName()}.` : 'Write access.';
+  const denied = isRefused() ? 'Read-only. ' + refusedLinkText() : 'Read-only.';
+  say($('access'), mayChange() ? granted : denied);
+  say($('holder'), linkName() ? $('access').textContent + ' ' : '');
+  $('links').hidden = !mayChange() || linkName() !== '';
+  $('add-person').hidden = linkName() !== '';
   say($('lock'), mayChange() ? 'Stop allowing changes here' : 'Allow changes here');
 }
 
 export function allowChanges() {
-  form({title: 'Allow changes here', action: 'Allow', send: () => done('This browser now has write access.')});
+  form({title: 'Allow changes here', action: 'Allow', async send() {
+    await checkHolder();
+    if (isRefused()) throw new Refusal(refusedLinkText(), 401);
+    done('This browser now has write access.');
+  }});
 }
 
 export function listen() {
@@ -160,6 +180,6 @@ export function listen() {
   $('lock').addEventListener('click', () => {
     if (!mayChange()) return allowChanges();
     const about = 'This browser will become read-only. To get write access again, you need the link that allows changes.';
-    form({title: 'Stop allowing changes here?', about, action: 'Stop', isChange: false, send: () => remember('change', '')});
+    form({title: 'Stop allowing changes here?', about, action: 'Stop', isChange: false, send: () => takeToken('')});
   });
 }

@@ -3,7 +3,7 @@
 // Safari deletes a site's storage, including the change token, after a week without a visit. A Home Screen icon has its own storage, which
 // persists but starts empty, so the user must paste the link there once.
 
-import {mayChange, recall, remember} from './access.js';
+import {linkName, mayChange, recall, remember} from './access.js';
 import {allowChanges, inform} from './dialog.js';
 import {$, button, copyField, make, refill} from './dom.js';
 import {LOOPBACK} from './move.js';
@@ -31,7 +31,9 @@ const linkWithCopyButton = () => copyField(changeLink(), 'The link that allows c
 async function otherDevice() {
   const loopbackWarning = 'This address works on this machine only. To allow other devices, run peer setup on this host, '
     + 'and choose the network that they are on.';
-  return [make('p', {}, 'Open this link on your other device. Whoever has it can change limits and turn off alarms.'), linkWithCopyButton(),
+  const forOwner = linkName() ? '' : ' For a colleague, choose “Who can make changes” instead.';
+  return [make('p', {}, 'Open this link on your other device. Whoever has it can change limits and turn off alarms.' + forOwner),
+    linkWithCopyButton(),
     make('p', {class: 'caution'}, LOOPBACK.test(location.hostname) ? loopbackWarning : '')];
 }
 

@@ -1,6 +1,6 @@
 // Asks the peer that serves this page, and tells it of changes.
 
-import {recall, remember} from './access.js';
+import {holder, linkName, recall, setRefused, takeToken} from './access.js';
 
 const PATIENCE_MS = 8000, CHANGE_PATIENCE_MS = 45_000, CLOCKS_MAY_DIFFER_MS = 3000, MOST_REASON = 4000;
 const TOKEN_HEADER = 'Sensornet-Token';
@@ -70,31 +70,44 @@ export async function ask(path, parameters) {
 /** Returns the kind of credentials that a refusal asks for, or null. A proxy with a password asks for Basic. */
 const challengeOf = answer => answer.ok ? null : answer.headers.get('WWW-Authenticate');
 
-function post(path, body, credentials) {
+function post(path, body, credentials, patienceMs) {
   const headers = {...credentials, 'Content-Type': 'application/json'};
   if (recall('author')) headers['Sensornet-Author'] = encodeURIComponent(recall('author'));
-  return request(path, {method: 'POST', headers, body: JSON.stringify(body), signal: timeout(CHANGE_PATIENCE_MS)})
+  return request(path, {method: 'POST', headers, body: JSON.stringify(body), signal: timeout(patienceMs)})
     .catch(() => { throw new Refusal('This host did not answer. The change may have been made, so check before you try again.', 0); });
 }
 
+/** Posts with a change token, and returns the host's response. */
+export async function send(path, body, token, patienceMs) {
+  // The Authorization header may be needed for a proxy's password. But hosts before 0.13.0 take the token only there.
+  const answer = await post(path, body, {[TOKEN_HEADER]: token}, patienceMs);
+  return challengeOf(answer) === 'Bearer' ? post(path, body, {Authorization: 'Bearer ' + token}, patienceMs) : answer;
+}
+
+/** A route that is only for the owner refuses a named link with 403 too, but without a challenge. */
+export const isWrongToken = answer => ['Bearer', TOKEN_HEADER].includes(challengeOf(answer));
+
+export const refusedLinkText = () => linkName()
+  ? `This host does not accept the link for ${linkName()}, which may have been revoked. Ask the owner for a new one.`
+  : 'This host does not accept that link. Ask the owner for a new one, or run peer link --change on this host. In a group without a key, each host has its own link.';
+
 /** Sends a change, and returns when the group has it. Every failure is a Refusal with a line for people. */
 export async function tell(path, body) {
-  // The Authorization header may be needed for a proxy's password. But hosts before 0.13.0 take the token only there.
-  let answer = await post(path, body, {[TOKEN_HEADER]: recall('change')});
-  if (challengeOf(answer) === 'Bearer') answer = await post(path, body, {Authorization: 'Bearer ' + recall('change')});
+  const answer = await send(path, body, recall('change'), CHANGE_PATIENCE_MS);
   sent++;
-  if (['Bearer', TOKEN_HEADER].includes(challengeOf(answer))) {
-    remember('change', '');
-    throw new Refusal('Nothing was changed: this host does not accept that link. Run peer link --change on this host to get a new one. In a group without a key, each host has its own link.', 401);
+  if (isWrongToken(answer)) {
+    if (holder()) setRefused();
+    else takeToken('');
+    throw new Refusal('Nothing was changed. ' + refusedLinkText(), 401);
   }
   return read(answer);
 }
 
 /** Throws the Refusal that a download would get, which a browser would not show. */
 export async function preflight(url) {
-  const send = method => request(url, {method, signal: timeout(CHANGE_PATIENCE_MS)}).catch(() => { throw new Refusal('This host did not answer.', 0); });
-  if ((await send('HEAD')).ok) return;
-  const answer = await send('GET'); // only this has the reason
+  const fetchWith = method => request(url, {method, signal: timeout(CHANGE_PATIENCE_MS)}).catch(() => { throw new Refusal('This host did not answer.', 0); });
+  if ((await fetchWith('HEAD')).ok) return;
+  const answer = await fetchWith('GET'); // only this has the reason
   if (answer.ok) await answer.body.cancel();
   else await read(answer);
 }

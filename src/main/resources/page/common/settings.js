@@ -59,15 +59,23 @@ export function qrCode(rows) {
   return canvas;
 }
 
-/** The read-only link, with its QR code. */
-export async function invitation() {
+/** Returns the dashboard's address for a link that is given to somebody else. */
+export async function sharedPage() {
   const {name, url} = await ask('address'), page = new URL('.', location.href);
   // Prefer the group's mDNS name, which still works if this host fails. The name does not work through a VPN or a proxy.
   if (name && new URL(url).origin === page.origin) page.hostname = name;
-  const {link, rows} = await ask('share', {page: page.href.replace(/\/$/, '')});
-  return [qrCode(rows), make('p', {}, make('a', {href: link}, link)), make('p', {}, LOOPBACK.test(page.hostname)
-    ? 'This address works on this machine only. To allow phones, run peer setup on this host, and choose the network that they are on.'
-    : 'Anyone on your network who scans this code gets read-only access. For a shortcut, choose “Add to Home Screen” in the browser.')];
+  return page.href.replace(/\/$/, '');
+}
+
+/** @type {(link: string) => string} Returns '' if other devices can open the link. */
+export const loopbackWarning = link => LOOPBACK.test(new URL(link).hostname)
+  ? 'This address works on this machine only. To allow phones, run peer setup on this host, and choose the network that they are on.' : '';
+
+/** The read-only link, with its QR code. */
+export async function invitation() {
+  const {link, rows} = await ask('share', {page: await sharedPage()});
+  return [qrCode(rows), make('p', {}, make('a', {href: link}, link)), make('p', {}, loopbackWarning(link)
+    || 'Anyone on your network who scans this code gets read-only access. For a shortcut, choose “Add to Home Screen” in the browser.')];
 }
 
 export function listen() {

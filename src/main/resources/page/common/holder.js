@@ -1,0 +1,63 @@
+// Asks the host whose change token this browser has: the owner's, or that of a colleague's named link.
+
+import {holder, isRefused, linkName, offeredToken, openedToken, recall, setHolder, setRefused, takeToken} from './access.js';
+import {showResponse, showWarning} from './responses.js';
+import {isWrongToken, refusedLinkText, send} from './server.js';
+import {refresh} from './state.js';
+
+const PATIENCE_MS = 8_000;
+/** An open tab with a named link asks this often, so that it notices when the link is revoked. */
+const RECHECK_MS = 10_000;
+let askedAt = -Infinity;
+
+/**
+ * Returns `name` if the host accepts the token; it is '' for the owner's. An older or busy host neither accepts nor refuses it.
+ *
+ * @type {(token: string) => Promise<{name?: string, refused?: boolean}>}
+ */
+async function whoami(token) {
+  try {
+    const answer = await send('links/whoami', {}, token, PATIENCE_MS);
+    return answer.ok ? {name: (await answer.json()).name ?? ''} : {refused: isWrongToken(answer)};
+  } catch {
+    return {};
+  }
+}
+
+/** Learns whose token this browser has, and whether this host accepts it. */
+export async function checkHolder() {
+  const token = recall('change');
+  if (!token) return;
+  askedAt = performance.now();
+  const {name, refused} = await whoami(token);
+  if (token !== recall('change')) return;
+  const before = `${holder()} ${isRefused()}`;
+  if (name !== undefined) setHolder(name);
+  if (refused) setRefused();
+  if (before !== `${holder()} ${isRefused()}`) refresh();
+}
+
+async function checkAndExplain() {
+  await checkHolder();
+  if (isRefused()) showWarning(refusedLinkText());
+}
+
+/** An owner who opens a colleague's link, for example to try it, must not lose her own. Her own new link does replace the old one. */
+async function chooseToken(/** @type {string} */ offered) {
+  const isOwner = (await whoami(recall('change'))).name === '';
+  const name = isOwner ? (await whoami(offered)).name : '';
+  if (name === '') return takeToken(offered);
+  showResponse(`This browser keeps the owner’s write access, instead of ${name ? 'the link for ' + name : 'the link that you opened'}.`);
+}
+
+/** Call this once, when the dashboard loads. Only a link that was just opened gets a warning, so that a bookmark does not nag. */
+export async function identify() {
+  askedAt = performance.now();
+  if (offeredToken) await chooseToken(offeredToken);
+  await (openedToken ? checkAndExplain() : checkHolder());
+}
+
+/** Call this in each round. A refused token is not sent again here, because each attempt counts towards the host's throttle. */
+export function recheck() {
+  if (linkName() && !isRefused() && performance.now() - askedAt >= RECHECK_MS) checkAndExplain();
+}
