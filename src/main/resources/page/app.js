@@ -1,7 +1,7 @@
 // Asks the peer every two seconds, and at once when somebody has changed what is shown. Everything is drawn from here, one round at a time.
 
 import {cameFrom, keepTargets, moveIfDead, moveIfStalled, setGroupName} from './common/move.js';
-import {isWall, offeredToken} from './common/access.js';
+import {hasTwoTokens, isWall} from './common/access.js';
 import * as addsensor from './sensors/addsensor.js';
 import * as alarms from './alarms/alarms.js';
 import {board, refreshBoard} from './model/board.js';
@@ -103,7 +103,7 @@ function soon() {
 }
 
 onChange(soon);
-if (!isWall || offeredToken) identify();
+if (!isWall || hasTwoTokens) identify();
 (isWall ? [await import('./sensors/wall.js')] : [views, menus, alarms, overview, tiles, sensor, channels, charts, download, dialog, notes, past, rules, settings, summary, story, homescreen, addsensor]).forEach(module => module.listen());
 if (isWall) setInterval(() => !document.hidden && Math.abs(Date.now() - shownAt) > STALE_MS && showOffline(''), 1000);
 document.addEventListener('visibilitychange', soon);

@@ -37,8 +37,7 @@ record LinkDesk(Logbook logbook, List<GroupKey> keys, Supplier<List<Member>> mem
     record Shown(String name, String text, List<Edit> edits, String path) {
     }
 
-    /** @param warnings the lines that follow the response's first line, each beginning with a line break */
-    record Revocation(String summary, String warnings, List<Edit> edits) {
+    record Revocation(String summary, List<Edit> edits) {
     }
 
     /** Returns the newest link of each name, sorted by name. */
@@ -80,8 +79,7 @@ record LinkDesk(Logbook logbook, List<GroupKey> keys, Supplier<List<Member>> mem
         });
         String salt = UUID.randomUUID().toString();
         String summary = "Added a link for " + name;
-        return new Shown(name, summary + ". It allows every change, except to people and links.",
-                List.of(NamedLink.addition(name, salt, summary)), path(salt));
+        return new Shown(name, summary + ".", List.of(NamedLink.addition(name, salt, summary)), path(salt));
     }
 
     private String path(String salt) {
@@ -92,9 +90,8 @@ record LinkDesk(Logbook logbook, List<GroupKey> keys, Supplier<List<Member>> mem
     Revocation revoke(String typed) {
         return revokeIfAny(typed).orElseThrow(() -> {
             String name = PersonText.name(typed);
-            String hint = NearestWord.of(name, links().stream().map(NamedLink::name).toList()).map(near -> "did you mean " + near + "?")
-                    .orElse("see peer link --list");
-            return new IllegalArgumentException("the group has no link for " + name + ": " + hint);
+            String hint = NearestWord.hint(name, links().stream().map(NamedLink::name).toList());
+            return new IllegalArgumentException("the group has no link for " + name + ": see peer link --list" + hint);
         });
     }
 
@@ -106,10 +103,14 @@ record LinkDesk(Logbook logbook, List<GroupKey> keys, Supplier<List<Member>> mem
             return Optional.empty();
         }
         String summary = "Revoked the link for " + links.get(0).name();
-        return Optional.of(new Revocation(summary + ".", absenceWarning(), links.stream().map(link -> link.removal(summary)).toList()));
+        return Optional.of(new Revocation(summary + ".", links.stream().map(link -> link.removal(summary)).toList()));
     }
 
-    private String absenceWarning() {
+    /**
+     * Returns a line that names the hosts which lack a revocation, after a line break, or "" if there are none. Call this once the
+     * revocation is confirmed, because a member that has just failed is removed from the view only while the confirmation waits.
+     */
+    String absenceWarning() {
         Roster roster = logbook.roster();
         List<String> absent = Stream.concat(logbook.all(HOST_WITH_DATA).stream().map(LogbookEvent::key), failedHosts.get().stream())
                 .filter(host -> !host.equals(roster.self()) && !roster.members().contains(host))
@@ -117,7 +118,7 @@ record LinkDesk(Logbook logbook, List<GroupKey> keys, Supplier<List<Member>> mem
         if (absent.isEmpty()) {
             return "";
         }
-        return "\nWarning: a host that is off or unreachable accepts the link until it has rejoined the group: " + String.join(", ", absent)
-                + ".";
+        return "\nWarning: the revoked link still allows changes on " + String.join(", ", absent) + ", until "
+                + (absent.size() == 1 ? "that host has" : "those hosts have") + " rejoined the group.";
     }
 }

@@ -54,7 +54,7 @@ final class LinkRoutes {
     private String remove(ChangeRequest request) throws ChangeRefused {
         LinkDesk.Revocation revocation = desk.revoke(request.text("name"));
         LogbookChanges.awaitConfirmed(LogbookChanges.append(logbook, request.author(), revocation.edits()));
-        String text = revocation.summary() + " It still opens the dashboard, read-only." + revocation.warnings();
+        String text = revocation.summary() + " It still opens the dashboard, read-only." + desk.absenceWarning();
         return new JsonWriter().beginObject().member("text", text).endObject().toString();
     }
 }

@@ -141,7 +141,7 @@ public final class PeerPages {
         servePeople(front, sources, links, own, notifier);
     }
 
-    /** @deprecated as in release 0.13.0, where it was no API either */
+    /** @deprecated use {@link #servePeopleAndLinks}. This stays because a released class keeps its members. */
     @Deprecated
     @Internal
     public static void servePeople(HttpFront front, Sources sources, Logbook logbook, NotifySettings own, Notifier notifier) {

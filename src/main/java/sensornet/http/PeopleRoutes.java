@@ -56,7 +56,7 @@ final class PeopleRoutes {
         front.serveChange("/people/add", MEMBERS, guarded(r -> change(r, () -> desk.add(r.text("name"), delay(r), r.text("base", "")))));
         front.serveChange("/people/set", MEMBERS, guarded(r -> change(r, () -> set(r))));
         front.serveChange("/people/remove", MEMBERS, guarded(r -> change(r, () -> remove(r.text("name")))));
-        front.serveChange("/people/show", MEMBERS, guarded(r -> json(desk.show(r.text("name")))));
+        front.serveChange("/people/show", MEMBERS, guarded(r -> json(desk.show(r.text("name")), "")));
         front.serveChange("/people/test", MEMBERS, guarded(this::test));
     }
 
@@ -113,7 +113,7 @@ final class PeopleRoutes {
             List<String> lines = new ArrayList<>(decision.text().lines().toList());
             lines.set(0, lines.get(0) + " " + revocation.summary());
             List<Edit> edits = Stream.concat(revocation.edits().stream(), decision.edits().stream()).toList();
-            return new PeopleDesk.Decision(decision.name(), String.join("\n", lines) + revocation.warnings(), edits, decision.topic());
+            return new PeopleDesk.Decision(decision.name(), String.join("\n", lines), edits, decision.topic());
         }).orElse(decision);
     }
 
@@ -125,11 +125,12 @@ final class PeopleRoutes {
             outcome = LogbookChanges.append(logbook, request.author(), decision.edits());
         }
         LogbookChanges.awaitConfirmed(outcome);
-        return json(decision);
+        boolean revokesLink = decision.edits().stream().anyMatch(edit -> edit.kind().equals(NamedLink.KIND));
+        return json(decision, revokesLink ? links.absenceWarning() : "");
     }
 
-    private static String json(PeopleDesk.Decision decision) {
-        JsonWriter json = new JsonWriter().beginObject().member("name", decision.name()).member("text", decision.text());
+    private static String json(PeopleDesk.Decision decision, String warning) {
+        JsonWriter json = new JsonWriter().beginObject().member("name", decision.name()).member("text", decision.text() + warning);
         decision.topic().ifPresent(topic -> {
             json.member("topic", topic.name()).member("server", topic.server()).name("advice").beginArray();
             topic.advice().forEach(json::value);

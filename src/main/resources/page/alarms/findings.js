@@ -48,7 +48,9 @@ function remedyOf({kind, subject, remedy, command}) {
     const button = command === TEST_COMMAND ? TEST_BUTTON : `“Edit” beside ${subject} under Alarms`;
     return `check the ntfy app on ${subject ? 'that phone' : 'each phone'}, test it with ${button}, and tap “I hear it”`;
   }
-  if (kind === 'phone_unconfirmed') return `press “Edit” beside ${subject} under Alarms, ring the phone, and tap “I hear it” there`;
+  if (kind === 'phone_unconfirmed') {
+    return `with the owner’s link, press “Edit” beside ${subject} under Alarms, ring the phone, and tap “I hear it” there`;
+  }
   return command === TEST_COMMAND ? remedy.replace(command, TEST_BUTTON) : remedy;
 }
 

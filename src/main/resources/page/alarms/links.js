@@ -7,7 +7,7 @@ import {loopbackWarning, qrCode, sharedPage} from '../common/settings.js';
 import {moment} from '../common/units.js';
 
 /** @typedef {{name: string, since: string, by: string}} Link */
-/** @typedef {{name: string, link: string, rows: string[]}} Code */
+/** @typedef {{name: string, text: string, link: string, rows: string[]}} Code */
 
 const TITLE = 'Who can make changes';
 const ALLOWS = 'A colleague’s link allows every change, except to people and links. The logbook shows each change under the link’s name.';
@@ -19,10 +19,10 @@ const titleOf = name => `Write access for ${name}`;
 const codeFor = async name => tell('links/add', {name, page: await sharedPage()});
 
 /** @param {Code} code */
-function instructions({name, link, rows}) {
-  return [qrCode(rows), copyField(link, `The link for ${name}`),
+function instructions({name, text, link, rows}) {
+  return [make('p', {}, text), qrCode(rows), copyField(link, `The link for ${name}`),
     make('p', {}, `Let ${name} scan this code, or send the link privately. Whoever has it can change limits and turn off alarms.`),
-    caution(loopbackWarning(link)), learnMore(ALLOWS, `You can revoke it at any time under “${TITLE}” in the menu.`)];
+    caution(loopbackWarning(link)), learnMore(ALLOWS, `You can revoke the link at any time under “${TITLE}” in the menu.`)];
 }
 
 /** @param {string} name */
@@ -56,7 +56,7 @@ export function list() {
     const {links, obstacle} = await ask('links');
     if (obstacle) addButton.remove();
     else addButton.hidden = false;
-    const owner = entry('The owner', 'Anybody with the link that this browser uses. It also allows managing people and links.');
+    const owner = entry('The owner', 'Anybody with this browser’s link. Only the owner manages people and links.');
     return [make('ul', {class: 'list links'}, owner, ...links.map(row)),
       obstacle ? caution(`No link can be added, since ${obstacle}.`) : make('p', {}, links.length ? '' : ALLOWS)];
   }, addButton);

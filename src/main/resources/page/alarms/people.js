@@ -22,12 +22,12 @@ const QUOTA_NOTE = 'ntfy.sh allows your site 250 messages a day in total, and ea
 /** @type {() => Promise<Group>} */
 const askGroup = () => ask('people').catch(() => /** @type {Group} */ ({bases: [], obstacle: NO_ANSWER, public_server: false}));
 
-/** @type {(name: string) => Promise<{hasLink: boolean, canGetLink: boolean}>} An older host has no links. */
+/** @type {(name: string) => Promise<{hasLink: boolean, canAddLink: boolean}>} An older host has no links. */
 async function askLinks(name) {
   /** @type {{links: {name: string}[], obstacle: string | null}} */
   const group = await ask('links').catch(() => ({links: /** @type {{name: string}[]} */ ([]), obstacle: NO_ANSWER}));
   const hasLink = group.links.some(link => link.name.toLowerCase() === name.toLowerCase());
-  return {hasLink, canGetLink: hasLink || !group.obstacle};
+  return {hasLink, canAddLink: !group.obstacle};
 }
 
 /** @type {(value: string, group: Group) => Element[]} */
@@ -159,10 +159,10 @@ export async function add() {
 
 /** @param {string} name */
 export async function newCode(name) {
-  const {hasLink} = await askLinks(name);
+  const {hasLink, canAddLink} = await askLinks(name);
   const about = `The old code stops working, and ${name} gets no alarms until the phone subscribes with the new code.`
     + (hasLink ? ` The link for ${name} is revoked too.` : '');
-  const next = hasLink ? [button('Next: new link', () => links.show(name), {class: 'main'})] : [];
+  const next = hasLink && canAddLink ? [button('Next: new link', () => links.show(name), {class: 'main'})] : [];
   askForTopic(await askGroup(), {title: `A new code for ${name}`, about, action: 'New code', fields: []},
     async ({base}) => showNewCode(await tell('people/set', {name, base, new_code: true}), ...next));
 }
@@ -196,12 +196,12 @@ function remove(name, hasLink) {
 
 /** @type {(name: string, seconds: number) => Promise<void>} */
 export async function edit(name, seconds) {
-  const {hasLink, canGetLink} = await askLinks(name);
+  const {hasLink, canAddLink} = await askLinks(name);
   const giveAccess = () => asOwner(`Write access for ${name}`, 'Anyone with this link can change limits.', () => links.show(name));
   menu(name, 'Changes apply to all hosts immediately.', [
     ['Change the delay', () => changeDelay(name, seconds)],
     ['Show the code, or ring the phone', () => showCode(name)],
-    ...canGetLink ? [[hasLink ? 'Show the link with write access' : 'Give write access', giveAccess]] : [],
+    ...hasLink || canAddLink ? [[hasLink ? 'Show the link with write access' : 'Give write access', giveAccess]] : [],
     ['New code', () => newCode(name)],
     ['Remove', () => remove(name, hasLink)]]);
 }

@@ -22,37 +22,42 @@ export function remember(name, text) {
   }
 }
 
-/** The holder of a token that no host has confirmed yet. No name begins with this sign. */
+/** Stands for the name of a link that was opened, until a host has said whose it is. No name begins with this sign. */
 const UNKNOWN = '?';
 let refused = false;
 
 export const mayChange = () => recall('change') !== '' && !refused;
 
-/** The name of the token's link, or '' for the owner's token, or UNKNOWN. */
-export const holder = () => recall('holder');
-
 /** The name of this browser's link, or '' unless it is known to be a colleague's. */
-export const linkName = () => holder() === UNKNOWN ? '' : holder();
+export const linkName = () => recall('holder').replace(UNKNOWN, '');
 
 export const isRefused = () => refused;
 
-/** Keeps the token but turns read-only. A host refuses a valid named link too, if it runs an older release or has not caught up. */
+/** Turns read-only, but keeps the token. */
 export function setRefused() {
   refused = true;
 }
 
-/** Notes that this host accepts the token. */
+/** Call this if a host refuses a change. A token that may be a colleague's is kept, since the host may be older, or not caught up. */
+export function onRefusedChange() {
+  if (recall('holder')) setRefused();
+  else takeToken('');
+}
+
+/** Notes that this host accepts the token. The name is '' for the owner's. */
 export function setHolder(name) {
   remember('holder', name);
   refused = false;
 }
 
 /** An empty token ends the write access. */
-export function takeToken(token) {
-  if (token !== recall('change')) remember('holder', token && UNKNOWN);
+export function takeToken(token, holder = '') {
+  if (token !== recall('change')) remember('holder', holder);
   remember('change', token);
   refused = false;
 }
+
+export const takeOpenedToken = () => takeToken(openedToken, UNKNOWN);
 
 /** Returns the change token of a pasted link, which may have punctuation around it, or the token alone. Otherwise returns ''. */
 function tokenIn(text) {
@@ -71,12 +76,14 @@ const query = new URLSearchParams(location.search), hash = new URLSearchParams(l
 export const isWall = query.has('wall');
 /** The change token of the link that has opened this page, or ''. */
 export const openedToken = tokenIn(hash.get('change') ?? '');
-const mayBeOwner = recall('change') !== '' && !linkName();
-/** The same, but only if it would replace one that may be the owner's. holder.js then chooses between the two. */
-export const offeredToken = mayBeOwner && openedToken !== recall('change') ? openedToken : '';
+/** A tab that moves here from another host keeps its own access, whatever this browser once stored for this host. */
+const mayBeOwner = recall('change') !== '' && !linkName() && !hash.has('moved');
+/** Whether that token would replace one that may be the owner's. holder.js then chooses between the two. */
+export const hasTwoTokens = mayBeOwner && openedToken !== '' && openedToken !== recall('change');
 if (query.has('token') || hash.has('change')) {
   if (TOKEN.test(query.get('token') ?? '')) remember('view', query.get('token'));
-  if (openedToken && !offeredToken) takeToken(openedToken);
+  if (openedToken && !hasTwoTokens) takeOpenedToken();
   hash.delete('change');
+  hash.delete('moved');
   history.replaceState(null, '', location.pathname + (isWall ? '?wall#' : '#') + hash);
 }

@@ -1,6 +1,6 @@
 // Everything that changes something goes through here: one dialog, and one line that says what was done.
 
-import {isRefused, linkName, mayChange, recall, remember, takeToken, unlock} from './access.js';
+import {isRefused, linkName, mayChange, onRefusedChange, recall, remember, takeToken, unlock} from './access.js';
 import {$, button, make, say} from './dom.js';
 import {checkHolder} from './holder.js';
 import {numbersIn} from './numberfield.js';
@@ -170,8 +170,9 @@ export function showAccess() {
 export function allowChanges() {
   form({title: 'Allow changes here', action: 'Allow', async send() {
     await checkHolder();
-    if (isRefused()) throw new Refusal(refusedLinkText(), 401);
-    done('This browser now has write access.');
+    if (!isRefused()) return done('This browser now has write access.');
+    onRefusedChange();
+    throw new Refusal(refusedLinkText(), 401);
   }});
 }
 

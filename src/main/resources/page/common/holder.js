@@ -1,7 +1,7 @@
 // Asks the host whose change token this browser has: the owner's, or that of a colleague's named link.
 
-import {holder, isRefused, linkName, offeredToken, openedToken, recall, setHolder, setRefused, takeToken} from './access.js';
-import {showResponse, showWarning} from './responses.js';
+import {hasTwoTokens, isRefused, linkName, openedToken, recall, setHolder, setRefused, takeOpenedToken} from './access.js';
+import {showWarning} from './responses.js';
 import {isWrongToken, refusedLinkText, send} from './server.js';
 import {refresh} from './state.js';
 
@@ -9,6 +9,8 @@ const PATIENCE_MS = 8_000;
 /** An open tab with a named link asks this often, so that it notices when the link is revoked. */
 const RECHECK_MS = 10_000;
 let askedAt = -Infinity;
+/** @type {Element | undefined} The message that the token was refused. */
+let warning;
 
 /**
  * Returns `name` if the host accepts the token; it is '' for the owner's. An older or busy host neither accepts nor refuses it.
@@ -31,29 +33,33 @@ export async function checkHolder() {
   askedAt = performance.now();
   const {name, refused} = await whoami(token);
   if (token !== recall('change')) return;
-  const before = `${holder()} ${isRefused()}`;
-  if (name !== undefined) setHolder(name);
+  const before = `${linkName()} ${isRefused()}`;
+  if (name !== undefined) {
+    setHolder(name);
+    warning?.remove();
+  }
   if (refused) setRefused();
-  if (before !== `${holder()} ${isRefused()}`) refresh();
+  if (before !== `${linkName()} ${isRefused()}`) refresh();
 }
 
 async function checkAndExplain() {
   await checkHolder();
-  if (isRefused()) showWarning(refusedLinkText());
+  if (isRefused()) warning = showWarning(refusedLinkText());
 }
 
 /** An owner who opens a colleague's link, for example to try it, must not lose her own. Her own new link does replace the old one. */
-async function chooseToken(/** @type {string} */ offered) {
+async function chooseToken() {
   const isOwner = (await whoami(recall('change'))).name === '';
-  const name = isOwner ? (await whoami(offered)).name : '';
-  if (name === '') return takeToken(offered);
-  showResponse(`This browser keeps the owner’s write access, instead of ${name ? 'the link for ' + name : 'the link that you opened'}.`);
+  const name = isOwner ? (await whoami(openedToken)).name : '';
+  if (name === '') return takeOpenedToken();
+  showWarning(`This browser keeps the owner’s write access, instead of ${name ? 'the link for ' + name : 'the link that you opened'}.`
+    + ' To switch, choose “Stop allowing changes here” in the menu, and open the link again.');
 }
 
 /** Call this once, when the dashboard loads. Only a link that was just opened gets a warning, so that a bookmark does not nag. */
 export async function identify() {
   askedAt = performance.now();
-  if (offeredToken) await chooseToken(offeredToken);
+  if (hasTwoTokens) await chooseToken();
   await (openedToken ? checkAndExplain() : checkHolder());
 }
 

@@ -36,7 +36,7 @@ export function linkTo(id, more = '') {
   const target = targets.find(one => one.id === id), [view, change] = [recall('view'), recall('change')];
   const query = [isWall && 'wall', view && 'token=' + encodeURIComponent(view)].filter(part => part).join('&');
   return !target ? '' : `${target.origin}/${query && '?' + query}${location.hash || '#'}${more}`
-    + (change && hasKey ? '&change=' + encodeURIComponent(change) : '');
+    + (change && hasKey ? '&moved&change=' + encodeURIComponent(change) : '');
 }
 
 /** The address of a link that may be copied, and so has no token. */

@@ -1,6 +1,6 @@
 // Asks the peer that serves this page, and tells it of changes.
 
-import {holder, linkName, recall, setRefused, takeToken} from './access.js';
+import {linkName, onRefusedChange, recall} from './access.js';
 
 const PATIENCE_MS = 8000, CHANGE_PATIENCE_MS = 45_000, CLOCKS_MAY_DIFFER_MS = 3000, MOST_REASON = 4000;
 const TOKEN_HEADER = 'Sensornet-Token';
@@ -96,8 +96,7 @@ export async function tell(path, body) {
   const answer = await send(path, body, recall('change'), CHANGE_PATIENCE_MS);
   sent++;
   if (isWrongToken(answer)) {
-    if (holder()) setRefused();
-    else takeToken('');
+    onRefusedChange();
     throw new Refusal('Nothing was changed. ' + refusedLinkText(), 401);
   }
   return read(answer);

@@ -47,7 +47,6 @@ class LinkDeskTest {
         logbooks.view("a", "b");
         List.of("a", "b", "off", "retired").forEach(host -> apply(List.of(Edit.put("host.permanent", host, Map.of()))));
         apply(List.of(Edit.put("retire", "retired", Map.of())));
-        apply(desk.add("Mary O'Neil").edits());
-        assertThat(desk.revoke("Mary-ONeil").warnings()).startsWith("\nWarning: ").endsWith(": failed, off.");
+        assertThat(desk.absenceWarning()).startsWith("\nWarning: ").contains(" on failed, off, until");
     }
 }

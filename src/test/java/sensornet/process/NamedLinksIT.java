@@ -130,7 +130,7 @@ class NamedLinksIT {
         Await.until("b has said that it keeps its data", () -> lab.get("a", "/logbook?kind=host.permanent").contains("\"key\":\"b\""));
         lab.kill("a", "b");
         lab.start("a");
-        assertThat(lab.ask("link", "--revoke", "Anna")).containsPattern("\nWarning: .*: b\\.\n");
+        assertThat(lab.ask("link", "--revoke", "Anna")).containsPattern("\nWarning: .* on b, until");
         lab.kill("a");
 
         lab.start("b");
@@ -140,6 +140,16 @@ class NamedLinksIT {
         lab.start("a");
         Await.until("b has caught up", () -> lab.whoami("b", token).equals(WRONG));
         assertEquals(WRONG, lab.whoami("a", token));
+    }
+
+    @Test
+    void removalNamesAHostThatHangsWhileTheRevocationWaitsForIt() {
+        lab.options.addAll(NTFY);
+        lab.start("a", "b");
+        lab.ask("person", "add", "Anna");
+        lab.tokenFor("Anna");
+        lab.host("a").pause();
+        assertThat(lab.post("b", "/people/remove", lab.key.changeToken(), "{\"name\":\"Anna\"}")).contains("allows changes on a, until");
     }
 
     @Test

@@ -73,7 +73,7 @@ class NamedLinksPageIT {
         owner.press("dialog", "Revoke");
         picture(owner, "revoke");
         owner.press("dialog form", "Revoke");
-        owner.awaitText("#done", "Warning: .*: a\\..*Revoked the link for Anna");
+        owner.awaitText("#done", "Warning: .* on a, until.*Revoked the link for Anna");
         picture(owner, "revoked");
 
         anna.awaitText("#access", "^Read-only.*Ask the owner");
@@ -143,6 +143,52 @@ class NamedLinksPageIT {
         open(owner, "a", lab.key.changeToken());
         owner.awaitText("#access", "^Write access\\.$");
         assertEquals(lab.key.changeToken(), owner.evaluate(STORED));
+    }
+
+    @Test
+    void failoverKeepsAColleaguesLinkAlthoughTheBrowserOnceHadTheOwnersOnTheOtherHost() {
+        lab.start("a", "b");
+        open(owner, "a", lab.key.changeToken());
+        open(owner, "b", lab.tokenFor("Anna"));
+        owner.awaitText("#access", "^Write access as Anna");
+        lab.kill("b");
+        owner.awaitText("#peer", "^a$");
+        owner.awaitText("#access", "^Write access as Anna");
+    }
+
+    @Test
+    void newCodeSaysThatItRevokesTheLinkAndOffersANewOne() throws IOException {
+        lab.options.addAll(List.of("--notify", "maria=ntfy://127.0.0.1:1/lab?reply=yes"));
+        lab.start("a");
+        lab.ask("person", "add", "Anna");
+        String before = lab.tokenFor("Anna");
+        open(owner, "a", lab.key.changeToken());
+        owner.view("Alarms");
+        owner.press("#channels", "Edit");
+        owner.press("dialog .menu", "New code");
+        owner.awaitText("dialog form", "The link for Anna is revoked too");
+        owner.press("dialog form", "New code");
+        owner.press("dialog", "Next: new link");
+        owner.awaitText("dialog", "Added a link for Anna");
+        picture(owner, "again");
+        assertThat(owner.evaluate("document.querySelector('dialog input').value")).asString().endsWith(lab.tokenFor("Anna"))
+                .doesNotContain(before);
+    }
+
+    @Test
+    void mistypedLinkIsForgottenAndTheRightOneEndsTheWarning() {
+        lab.start("a");
+        open(owner, "a", "revoked");
+        owner.awaitText("#done", "does not accept that link");
+        owner.press("header", "Allow changes here");
+        owner.fill("token", "typo");
+        owner.press("dialog", "Allow");
+        owner.awaitText("dialog .problem", "does not accept that link");
+        assertEquals(null, owner.evaluate(STORED));
+        owner.fill("token", lab.tokenFor("Anna"));
+        owner.press("dialog", "Allow");
+        owner.awaitText("#done", "^This browser now has write access");
+        owner.awaitText("#access", "^Write access as Anna");
     }
 
     @Test

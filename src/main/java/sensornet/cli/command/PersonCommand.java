@@ -32,7 +32,8 @@ final class PersonCommand implements Subcommand {
                 .addOption(after(" Default: 30m.")).addOption(base());
         named(spec, "set", "Changes a person's delay, or gives them a new topic.").addOption(after("")).addOption(base())
                 .addOption(OptionSpec.builder(NEW_CODE)
-                        .description("Replace the person's topic. Their phone must subscribe again, and their named link is revoked.").build());
+                        .description("Replace the person's topic. Their phone must subscribe again, and their named link is revoked.")
+                        .build());
         named(spec, "remove",
                 "Removes a person. They get no more messages, their buttons stop working, and their named link is revoked.");
         SummaryCommand.add(spec, "list", "Shows the people, when each is notified, and whether their phone has answered.")
