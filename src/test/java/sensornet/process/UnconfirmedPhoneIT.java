@@ -34,14 +34,19 @@ class UnconfirmedPhoneIT {
         try (NtfyServer ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000\n")) {
             KeyedLab lab = new KeyedLab(peers);
             lab.options.addAll(List.of("--notify", "maria=ntfy://" + ntfy.address().replace("127.0.0.1", SERVER) + "/lab?reply=yes"));
+            lab.options.addAll(List.of("--notify", "local=ntfy://" + ntfy.address() + "/other?reply=yes"));
             lab.start(PeerProcess.Launch.by(env.toArray(String[]::new)), "a");
-            lab.ask("person", "add", "Anna");
-            String topic = lab.ask("person", "set", "Anna", "--new-code").replaceFirst("(?s).*(sensornet-\\w+).*", "$1");
+            lab.ask("person", "add", "Ben", "--base", "local");
+            lab.ask("person", "set", "Ben", "--new-code", "--base", "local");
+            lab.ask("person", "add", "Anna", "--base", "maria");
+            String topic = lab.ask("person", "set", "Anna", "--new-code", "--base", "maria")
+                    .replaceFirst("(?s).*(sensornet-\\w+).*", "$1");
             assertThat(lab.get("a", "/findings")).doesNotContain(FINDING);
             assertThat(lab.ask("logbook")).doesNotContain("notify.code");
 
             clock.set(Duration.ofHours(25).toSeconds());
             Await.until("the phone is reported", () -> lab.get("a", "/findings").contains(FINDING));
+            assertThat(lab.get("a", "/findings")).as("Ben's buttons point to localhost").containsOnlyOnce("phone_unconfirmed");
             assertEquals(0, lab.run("status").code());
             lab.ask("person", "test", "Anna");
             List<Map<?, ?>> tests = ntfy.poll(topic, "");
