@@ -80,9 +80,10 @@ class JournalForcerTest {
     @Test
     void journalIsSyncedInTheBackgroundWithoutBlockingAppends() throws Exception {
         try (StoreThread thread = start(Duration.ofMillis(1))) {
-            append(thread, 1);
+            thread.flush(true);
+            answers.take(); // The view mark is stored alone, so that this answer cannot be mistaken for that of an append.
             assertEquals(journalSize(), forced.take());
-            assertEquals("onStored", append(thread, 2), "while the force hangs");
+            assertEquals("onStored", append(thread, 1), "while the force hangs");
             mayEnd.release(100);
             assertEquals(journalSize(), forced.take(), "what came meanwhile gets a force of its own");
         }
