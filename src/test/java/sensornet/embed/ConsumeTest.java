@@ -199,7 +199,7 @@ class ConsumeTest {
 
     @Test
     void expiredReadingsCauseAWarningOnlyIfTheCheckpointDoesNotCoverThem() throws PeerFailure {
-        EmbeddedPeer source = group.start("z", "--keep-for", "1s");
+        EmbeddedPeer source = group.start("z", "--keep-for", "5s");
         EmbeddedPeer.Subscription subscription = table.follow(source);
         await(submit(source, "s", 1, 1));
         table.assertEventually(rows("s", 1, 1));
@@ -215,7 +215,7 @@ class ConsumeTest {
         subscription.close();
 
         try (Logged log = new Logged("sensornet.embed")) {
-            EmbeddedPeer empty = group.start("a", "--keep-for", "1s");
+            EmbeddedPeer empty = group.start("a", "--keep-for", "5s");
             table.follow(empty);
             awaitMembers(empty, "a", "z");
             await(submit(source, "t", 1, 1));
@@ -233,6 +233,7 @@ class ConsumeTest {
         EmbeddedPeer source = group.start("z", "--keep-for", "1s");
         String expiredOrigin;
         try (EmbeddedPeer early = group.start("a", "--keep-for", "1s")) {
+            awaitMembers(early, "a", "z");
             await(submit(early, "s", 1, 1));
             expiredOrigin = firstReading(early).origin();
         }
