@@ -24,8 +24,11 @@ final class BatchSubscription extends JournalSubscription<BatchSubscription.Batc
     }
 
     static ReadingProgress parse(String checkpoint) {
+        if (checkpoint == null) {
+            return new ReadingProgress();
+        }
         try {
-            return checkpoint == null ? new ReadingProgress() : ReadingProgress.parse(checkpoint);
+            return ReadingProgress.parse(checkpoint);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("the checkpoint " + Texts.shown(checkpoint) + " is malformed: give the text that the"
                     + " listener got, neither trimmed nor cut off, or null for the whole history", e);
