@@ -130,9 +130,13 @@ public final class EmbeddedRun {
 
     /** Leaves the group, and closes the peer's sockets and files. */
     public void stop() throws PeerFailure {
-        if (!run.hasExited()) {
-            peer.leave();
+        try {
+            if (!run.hasExited()) {
+                peer.leave();
+            }
+        } finally {
+            run.giveUpUnlessExited();
+            run.awaitExit();
         }
-        run.awaitExit();
     }
 }

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.base.Threads;
 import sensornet.base.file.FileHeld;
 import sensornet.base.host.ExitMarks;
 import sensornet.base.host.Programs;
@@ -89,6 +91,14 @@ final class PeerRun {
 
     boolean hasExited() {
         return exit.isDone();
+    }
+
+    /** Ends the run with a failure unless the protocol ends in time. It never does if it has lost one of its threads. */
+    void giveUpUnlessExited() {
+        CountDownLatch exited = new CountDownLatch(1);
+        exit.thenRun(exited::countDown);
+        Threads.sleepUnless(exited, STOP_TIMEOUT_MS);
+        exit.complete(new Exit(1, "it could not leave its group in time, so the other hosts will report it as failed"));
     }
 
     /** Waits until the protocol has ended, and closes the peer. */

@@ -76,14 +76,18 @@ final class Lifecycle {
         } catch (InterruptedException | RuntimeException | Error e) {
             threads.uncaughtException(Thread.currentThread(), e);
         } finally {
-            List<Outcome> stops = stopFutures.stop(failure.get());
-            completions.add(stops);
-            completions.close();
-            Threads.join(GRACE_MS, supervisor);
-            threads.finish(JOIN_MS);
-            started.complete(false);
-            stops.forEach(Outcome::complete); // They are still open only if continuations block all workers.
+            PeerThreads.retryOnFullHeap(() -> finish(supervisor));
         }
+    }
+
+    private void finish(Thread supervisor) {
+        List<Outcome> stops = stopFutures.stop(failure.get());
+        completions.add(stops);
+        completions.close();
+        Threads.join(GRACE_MS, supervisor);
+        threads.finish(JOIN_MS);
+        started.complete(false);
+        stops.forEach(Outcome::complete); // They are still open only if continuations block all workers.
     }
 
     private void serve() throws InterruptedException {
@@ -96,7 +100,7 @@ final class Lifecycle {
                 awaitPendingWork();
             }
         } finally {
-            stop();
+            PeerThreads.retryOnFullHeap(this::stop);
         }
     }
 

@@ -15,9 +15,8 @@ import sensornet.base.Threads;
 final class PeerThreads extends ThreadGroup {
     /** The program's thread loads this class, so any thread that the logging library starts stays outside the group. */
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedPeer.class);
-    /** If a thread has failed for lack of memory, the report must wait until there is some again. */
-    private static final int REPORT_ATTEMPTS = 600;
-    private static final long REPORT_RETRY_MS = 1_000;
+    private static final int MAX_ATTEMPTS = 600;
+    private static final long RETRY_MS = 1_000;
 
     private volatile Consumer<PeerFailure> onFailure;
 
@@ -29,14 +28,21 @@ final class PeerThreads extends ThreadGroup {
     /** A peer that has lost a thread looks alive but does only part of its work, so it must stop. */
     @Override
     public void uncaughtException(Thread thread, Throwable e) {
-        for (int attempt = 0; attempt < REPORT_ATTEMPTS; attempt++) {
+        retryOnFullHeap(() -> {
+            String line = "thread " + thread.getName() + " failed: " + e;
+            onFailure.accept(new PeerFailure(line, e));
+            LOG.error(line, e);
+        });
+    }
+
+    /** Runs a step without which the program would not learn that its peer has stopped. The step must be safe to repeat. */
+    static void retryOnFullHeap(Runnable step) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try {
-                String line = "thread " + thread.getName() + " failed: " + e;
-                onFailure.accept(new PeerFailure(line, e));
-                LOG.error(line, e);
+                step.run();
                 return;
             } catch (OutOfMemoryError stillFull) {
-                Threads.sleep(REPORT_RETRY_MS);
+                Threads.sleep(RETRY_MS);
             }
         }
     }

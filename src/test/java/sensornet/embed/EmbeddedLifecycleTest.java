@@ -268,6 +268,22 @@ class EmbeddedLifecycleTest {
         return chains;
     }
 
+    @Test
+    void peerThatHasLostItsTimerThreadStillStopsAndFreesItsDirectory() throws PeerFailure {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        EmbeddedPeer peer = group.start("a");
+        awaitMembers(peer, "a");
+        Thread timer = Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("timer") && !before.contains(thread)).findAny().orElseThrow();
+        Await.until("the timer has ended", () -> {
+            timer.interrupt();
+            return !timer.isAlive();
+        });
+        peer.close();
+        assertThat(peer.stopped()).isCompletedExceptionally();
+        awaitMembers(group.start("a"), "a");
+    }
+
     /** Logback creates such a factory on the thread whose log line causes the first rollover. */
     @Test
     void threadFactoryThatALibraryCreatedOnAPeersThreadStillWorksAfterClose() throws PeerFailure, InterruptedException {

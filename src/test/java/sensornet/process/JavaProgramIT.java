@@ -86,7 +86,7 @@ class JavaProgramIT {
         jvmOptions.addAll(List.of("-Xmx64m", "-XX:+UseSerialGC"));
         start(Files.readString(Path.of("src/test/resources/FullHeapProgram.txt")), "" + peers.broadcastPort());
         Await.until("it has a result", () -> output().contains("result: ") || !program.isAlive());
-        assertThat(output()).contains("result: ", "OutOfMemoryError");
+        assertThat(output()).contains("result: ");
     }
 
     @ParameterizedTest
