@@ -468,16 +468,35 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- With the sources in the local repository, an IDE shows the Javadoc. -->
+        <!-- The sources jar, from which an IDE shows the Javadoc. That of maven-source-plugin would depend on the umask. -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-source-plugin</artifactId>
-        <version>3.4.0</version>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <version>3.8.0</version>
         <executions>
-          <execution><phase>${release.phase}</phase><goals><goal>jar-no-fork</goal></goals></execution>
+          <execution><phase>${release.phase}</phase><goals><goal>single</goal></goals></execution>
         </executions>
         <configuration>
-          <excludeResources>true</excludeResources>
-          <forceCreation>true</forceCreation>
+          <inlineDescriptors>
+            <inlineDescriptor>
+              <id>sources</id>
+              <formats><format>jar</format></formats>
+              <includeBaseDirectory>false</includeBaseDirectory>
+              <fileSets>
+                <fileSet>
+                  <directory>src/main/java</directory>
+                  <outputDirectory>.</outputDirectory>
+                  <fileMode>0644</fileMode>
+                  <directoryMode>0755</directoryMode>
+                </fileSet>
+                <fileSet>
+                  <directory>src/compat/java</directory>
+                  <outputDirectory>.</outputDirectory>
+                  <fileMode>0644</fileMode>
+                  <directoryMode>0755</directoryMode>
+                </fileSet>
+              </fileSets>
+            </inlineDescriptor>
+          </inlineDescriptors>
         </configuration>
       </plugin>
       <plugin>
