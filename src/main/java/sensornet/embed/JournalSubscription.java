@@ -70,14 +70,12 @@ abstract sealed class JournalSubscription<T> extends ListenerThread<T> permits R
 
     private void advance(Replay replay) throws IOException, InterruptedException {
         long seen = feed.changes();
-        // A reading that is committed after the comparison may belong to a view that contradicts the position.
-        long compared = run.committed();
         long unchanged = replay.settle();
         if (unchanged >= 0) {
             expected = replay.hasPassed() ? unchanged : unchanged + 1;
         }
         beforeRead(replay);
-        List<CommittedReading> batch = replay.read(Math.min(compared, run.committed()), BATCH);
+        List<CommittedReading> batch = replay.read(run.committed(), BATCH);
         if (!batch.isEmpty()) {
             if (batch.get(0).sequence() > expected) {
                 onExpired(batch.get(0).sequence());

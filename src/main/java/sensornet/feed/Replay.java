@@ -100,7 +100,7 @@ public final class Replay implements Closeable {
         isCompared = true;
         long common = common();
         hasPassed = false;
-        if (differs() && common <= Positions.number(position)) {
+        if (mustGoBack()) {
             hasPassed = same() < common;
             position = positions.of(common);
             follow(common + 1);
@@ -110,6 +110,10 @@ public final class Replay implements Closeable {
             follow(common + 1); // the file may be another one
         }
         return -1;
+    }
+
+    private boolean mustGoBack() {
+        return differs() && common() <= Positions.number(position);
     }
 
     /** Whether the last {@link #settle} has passed over readings that were new, because they have left the record. */
@@ -129,10 +133,18 @@ public final class Replay implements Closeable {
         if (now.resets() != views.resets()) {
             return List.of(); // the batch may have parts of the old and of the new history: settle() goes back
         }
-        if (!batch.isEmpty()) {
-            look(now); // the newest of them may have been ordered in a new view
-            position = positions.of(batch.get(batch.size() - 1).sequence());
+        if (batch.isEmpty()) {
+            return batch;
         }
+        boolean mayBeContradicted = now != views || !isCompared;
+        look(now); // the newest of them may have been ordered in a new view
+        if (mayBeContradicted && mustGoBack()) {
+            // The position was ahead of this journal, and a view has begun before it. So the readings in between are new too.
+            isCompared = false;
+            follow(batch.get(0).sequence());
+            return List.of();
+        }
+        position = positions.of(batch.get(batch.size() - 1).sequence());
         return batch;
     }
 

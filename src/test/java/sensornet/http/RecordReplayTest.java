@@ -165,6 +165,22 @@ class RecordReplayTest implements StoreEvents {
         return seen;
     }
 
+    /** The client has read up to 10 on the other side of a partition, where the first view lasted longer than here. */
+    @Test
+    void viewThatBeginsBetweenSettleAndReadDoesNotHideItsFirstReadings() throws IOException {
+        view(1, A);
+        append(A, 4);
+        try (Replay replay = new Replay(dir, this::views, new Positions(journal.views()).of(10))) {
+            assertEquals(-1, replay.settle());
+            view(2, B);
+            append(B, 8);
+            assertEquals(List.of(), replay.read(12, 100));
+            assertEquals(List.of(), replay.read(12, 100));
+            assertEquals(4, replay.settle());
+            assertEquals(List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L), replay.read(12, 100).stream().map(CommittedReading::counter).toList());
+        }
+    }
+
     @Test
     void aNumberThatIsWaitedForIsNoChangeWhenTheNextViewBegins() throws IOException {
         view(1, A);
