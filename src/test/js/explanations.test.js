@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {explainsAnAlarm, explanationOf, learnFindings} from '../../main/resources/page/alarms/explanations.js';
+import {explainsAnAlarm, explanationOf, learnFindings} from '../../main/resources/page/banner/explanations.js';
 import {learnQuantities} from '../../main/resources/page/common/units.js';
 import {board} from '../../main/resources/page/model/board.js';
 import {learn} from '../../main/resources/page/model/sensors.js';

@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {banner, causeOf} from '../../main/resources/page/alarms/findings.js';
+import {banner, causeOf} from '../../main/resources/page/banner/findings.js';
 
 const finding = (severity, kind = 'new_kind', remedy = 'look') => ({kind, severity, subject: 'fz', text: 'fz is odd', remedy});
 

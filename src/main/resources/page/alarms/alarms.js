@@ -3,7 +3,7 @@
 import {isWall, mayChange} from '../common/access.js';
 import {alarmsOf, board, isInMaintenance} from '../model/board.js';
 import {endButton} from './defrost.js';
-import {explanationOf} from './explanations.js';
+import {explanationOf} from '../banner/explanations.js';
 import {commit, done, field, form, menu, select} from '../common/dialog.js';
 import {$, button, isPhone, make, names, refill, say} from '../common/dom.js';
 import {probeLabel, withProbeLabels} from '../common/probelabels.js';

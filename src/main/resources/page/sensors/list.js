@@ -2,7 +2,7 @@
 
 import {showMenu} from './care.js';
 import {$, button, make, refill, say} from '../common/dom.js';
-import {hasWeakBattery} from '../alarms/health.js';
+import {hasWeakBattery} from '../banner/health.js';
 import {mainLines, midnight} from '../model/history.js';
 import {probesText} from '../model/probes.js';
 import {suggestRule} from '../alarms/rules.js';

@@ -5,7 +5,7 @@ import {showSnooze} from '../alarms/defrost.js';
 import {$, button, make, refill, say} from '../common/dom.js';
 import {withProbeLabels} from '../common/probelabels.js';
 import {isInAlarm, LOW_BATTERY, stateText} from '../model/glance.js';
-import {hasWeakBattery} from '../alarms/health.js';
+import {hasWeakBattery} from '../banner/health.js';
 import {mainLines} from '../model/history.js';
 import {wordsOf} from '../model/kinds.js';
 import {arrange} from './layout.js';

@@ -414,12 +414,12 @@ class PageIT {
             browser.screenshot(PICTURES.resolve("page-troubles.png"));
             browser.evaluate("import('/charts/panel.js').then(m => window.axis = m.panel({kind: 'lines', quantity: 'pressure_hpa', sensors: [{id: 'late',"
                     + " color: '--line0'}]}, {}).prepare({times: [], limits: [], lines: {late: {pressure_hpa: {least: 1013.25, greatest: 1013.25}}}}))");
-            assertEquals("Retire", browser.evaluate("Promise.all([import('/model/board.js'), import('/alarms/group.js'), fetch('status').then(r => r.json())])"
+            assertEquals("Retire", browser.evaluate("Promise.all([import('/model/board.js'), import('/banner/banner.js'), fetch('status').then(r => r.json())])"
                     + ".then(([a, g, s]) => { a.board.alarms.push({host: 'off', kind: 'host', text: 'gone', since: s.peer.time});"
                     + " g.showGroup(s, g.hostsOf(s, [])); a.board.alarms.pop();"
                     + " return document.querySelector('[data-host=off] button')?.textContent ?? 'no row'; })"), "a host that only an alarm misses");
             browser.await("room for labels such as 1013.5 beside a level line", "window.axis >= 6.5 * '1013.5'.length + 14");
-            browser.evaluate("import('/alarms/group.js').then(m => { m.steady([{id: 'x', mock_sensors: ['made'], last: 5}]); setTimeout(() =>"
+            browser.evaluate("import('/banner/banner.js').then(m => { m.steady([{id: 'x', mock_sensors: ['made'], last: 5}]); setTimeout(() =>"
                     + " window.late = JSON.stringify([m.steady([{id: 'x', error: 'no answer'}]), m.steady([])].map(l => l.filter(h => h.id === 'x'))), 20); })");
             browser.evaluate("import('/common/state.js').then(m => m.focusOn('tank'))");
             browser.awaitText("#sensor-facts", "Hostpolled by b");

@@ -1,12 +1,12 @@
 // How the alarms and the group are, in one sentence, with what to do about it.
 
 import {isWall} from '../common/access.js';
-import {calmSentence, headline, isCrowded, isLostProbe, lostProbeSentence, placed, quietOnes, quietSentence} from './alarms.js';
+import {calmSentence, headline, isCrowded, isLostProbe, lostProbeSentence, placed, quietOnes, quietSentence} from '../alarms/alarms.js';
 import {board, maintenanceWindows} from '../model/board.js';
-import {maintenanceLines, snoozeFindings} from './defrost.js';
+import {maintenanceLines, snoozeFindings} from '../alarms/defrost.js';
 import {names} from '../common/dom.js';
 import {explainsAnAlarm, learnFindings} from './explanations.js';
-import {learnDoubts} from './fields.js';
+import {learnDoubts} from '../alarms/fields.js';
 import {banner, causeOf} from './findings.js';
 import {readingsUpTo} from '../hosts/hosts.js';
 import {limitsOf, probeOf} from '../model/probes.js';

@@ -7,7 +7,7 @@ import {withProbeLabels} from '../common/probelabels.js';
 import {coverageText, health} from './health.js';
 import {link, showHosts} from '../hosts/hosts.js';
 import {keepTargets, others} from '../common/move.js';
-import {chooseField} from './ruleform.js';
+import {chooseField} from '../alarms/ruleform.js';
 import {now} from '../common/server.js';
 import {titleOf} from '../common/settings.js';
 import {state as view} from '../common/state.js';
