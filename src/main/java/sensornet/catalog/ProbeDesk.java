@@ -56,10 +56,9 @@ public final class ProbeDesk {
     }
 
     private String idForAdding(Probe probe, boolean asNew) {
-        if (use.wasTakenBack() && !use.replaces().isEmpty()) {
-            return unclaimedId(probe); // Its id has the readings of the appliance whose probe it has replaced by mistake.
-        }
-        return asNew || probe.id().isEmpty() ? unusedId(probe) : probe.id();
+        // The readings from before an undo are those of the workbench, or of the wrong appliance.
+        boolean startsAfresh = asNew || use.wasTakenBack() || probe.id().isEmpty();
+        return startsAfresh ? unclaimedId(probe) : probe.id();
     }
 
     private String added(String host, String id) {
@@ -78,8 +77,7 @@ public final class ProbeDesk {
         if (oldId.equals(probe.id()) || offers.replaceable().stream().noneMatch(old -> old.id().equals(oldId))) {
             throw new IllegalArgumentException(quoted(name) + " has no silent wired probe to replace: choose another sensor");
         }
-        // The sensor's rules would apply to what the probe has measured before an undo, which may have been another appliance.
-        String id = use.wasTakenBack() ? unclaimedId(probe) : unusedId(probe);
+        String id = unclaimedId(probe);
         // The name comes before the entry, so that a crash in between leaves the probe on offer and the request can be repeated.
         List<Edit> edits = new ArrayList<>(unhide(id));
         edits.addAll(new CatalogDesk(catalog, Set.of(id, oldId)).name(id, name).edits());
@@ -152,12 +150,7 @@ public final class ProbeDesk {
                         + ", since it is already in use or not connected: see the list under Add a sensor"));
     }
 
-    /** Returns an id for the probe that carries no name or rule of another sensor. */
-    private String unusedId(Probe probe) {
-        return !probe.id().isEmpty() && isAnonymous(probe.id()) ? probe.id() : unclaimedId(probe);
-    }
-
-    /** Returns an id that has no readings either. */
+    /** Returns an id that has no readings, since the sensor's rules and report would cover whatever the probe has measured before. */
     private String unclaimedId(Probe probe) {
         String id = ProbeIds.spareId(probe.host(), serial);
         for (int n = 2; offers.claims.isTaken(id); n++) {

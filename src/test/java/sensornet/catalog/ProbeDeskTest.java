@@ -16,6 +16,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.internal.choice.ConnectedProbes;
 import sensornet.internal.choice.FirstChoices;
@@ -226,7 +227,7 @@ class ProbeDeskTest {
     }
 
     @Test
-    void undoingAnAdditionUnderAWildcardRuleHidesTheSensorUntilItIsAddedAgain() {
+    void undoingAnAdditionUnderAWildcardRuleHidesTheSensor() {
         connect("b", NEW);
         apply(desk(NEW).add("b", true));
         read("b", NEW, NEW_ID);
@@ -235,8 +236,47 @@ class ProbeDeskTest {
         assertEquals(List.of(ProbeState.NEW), offered());
 
         assertThrows(IllegalArgumentException.class, () -> desk(NEW).add("a", true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void probeThatIsAddedAgainAfterAnUndoLeavesItsEarlierReadingsHidden(boolean asNew) {
+        addAndRead();
+        apply(desk(NEW).takeBack());
+        apply(desk(NEW).add("b", asNew));
+        assertEquals(NEW_ID + "-2", ProbeUse.of(logbook, NEW).id());
+        assertTrue(Catalog.of(logbook).isHidden(NEW_ID));
+    }
+
+    @Test
+    void probeThatIsAddedAgainBeforeItsFirstReadingKeepsItsIdAndIsShown() {
+        connect("b", NEW);
         apply(desk(NEW).add("b", true));
+        apply(desk(NEW).takeBack());
+        apply(desk(NEW).add("b", true));
+        assertEquals(NEW_ID, ProbeUse.of(logbook, NEW).id());
         assertFalse(Catalog.of(logbook).isHidden(NEW_ID));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"undo, ''", "add, ''", "add as new, -2", "replace, -2"})
+    void removedProbeKeepsItsIdUnlessItNowMeasuresSomethingElse(String request, String suffix) {
+        addAndRead();
+        apply(desk(NEW).remove());
+        waitAMinute();
+        apply(switch (request) {
+            case "undo" -> desk(NEW).restore(ProbeState.REMOVED);
+            case "replace" -> desk(NEW).replace("b", "a");
+            default -> desk(NEW).add("b", request.equals("add as new"));
+        });
+        assertTrue(ProbeUse.of(logbook, NEW).isReadBy("b"));
+        assertEquals(NEW_ID + suffix, ProbeUse.of(logbook, NEW).id());
+    }
+
+    private void addAndRead() {
+        connect("b", NEW);
+        apply(desk(NEW).add("b", true));
+        read("b", NEW, NEW_ID);
     }
 
     @Test
