@@ -79,14 +79,19 @@ record ReportVerdict(VerdictLines lines) {
         return parts.stream().map(part -> part + ".").collect(Collectors.joining(" "));
     }
 
-    /** Adds one sentence for each day on which sensors were installed, giving the time at which the last of them began recording. */
+    /** Adds one sentence for each day on which sensors were installed, giving the times at which they began recording. */
     private void addNewSensors(List<String> parts, List<QuantitySummary> measured) {
         for (ReportPeriod.Day day : lines.period().days()) {
             Predicate<QuantitySummary> isNew = each -> each.total().recordedSince().isPresent()
                     && each.sensor().earliest() >= day.from() && each.sensor().earliest() < day.to();
             List<String> names = names(measured, isNew);
-            long last = measured.stream().filter(isNew).mapToLong(each -> each.sensor().earliest()).max().orElse(day.from());
-            add(parts, names, (names.size() == 1 ? "has" : "have") + " been recorded since " + lines.period().moment(last));
+            List<String> starts = measured.stream().filter(isNew).map(each -> each.sensor().earliest()).sorted()
+                    .map(lines.period()::moment).distinct().toList();
+            if (starts.size() > 1) {
+                add(parts, names, "began recording between " + starts.get(0) + " and " + starts.get(starts.size() - 1));
+            } else if (starts.size() == 1) {
+                add(parts, names, (names.size() == 1 ? "has" : "have") + " been recorded since " + starts.get(0));
+            }
         }
     }
 

@@ -159,6 +159,14 @@ class FirstReportTest {
         assertThat(report("")).contains("<b class=\"bad\">60</b>");
     }
 
+    @ParameterizedTest
+    @CsvSource({"12:00:30, have been recorded since 12 Jun 12:00.", "15:17:00, began recording between 12 Jun 12:00 and 12 Jun 15:17."})
+    void sensorsInstalledOnOneDayShareASentenceThatIsTrueOfEach(String second, String expected) throws IOException, UsageException {
+        fridge(i -> "5");
+        record.add("p2", "2025-06-12T" + second + "Z", STEP, 20 * DAY, i -> "5");
+        assertThat(String.join(" ", verdict())).contains("Fridge and p2 " + expected);
+    }
+
     @Test
     void sensorWithOneMuchOlderReadingIsNotReportedAsNewlyInstalled() throws IOException, UsageException {
         record.add("p1", BEFORE, "5");
