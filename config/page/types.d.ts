@@ -43,9 +43,16 @@ interface Alarm {
   kind: string;
   sensor?: string;
   host?: string;
+  name?: string | null;
+  text: string;
+  /** The value when the alarm was raised. */
+  value: number | null;
   maintenance: boolean;
   state: 'raised' | 'acknowledged';
   snoozed: boolean;
+  held_until: string | null;
+  acknowledgement: {by: string, at: string, comment: string} | null;
+  told: {channel: string, state: string, at: string | null}[];
   instruction: string | null;
   quantity: string | null;
   since: string;
@@ -109,6 +116,7 @@ interface Snooze {
   by: string;
   comment: string;
   until_recovered: boolean;
+  sensor_only: boolean;
 }
 
 /** A rule of /alarms. Its limits are in the unit of the record. */
@@ -145,7 +153,7 @@ interface LogbookEvent {
   kind: string;
   key: string;
   author: string;
-  fields: {summary: string, outage?: string, text?: string, sensor?: string, bearer?: string, alarm?: string};
+  fields: {summary: string, outage?: string, text?: string, state?: string, to?: string, sensor?: string, bearer?: string, alarm?: string};
 }
 
 /** This peer, or an entry of /neighbours. */
@@ -198,6 +206,12 @@ interface Cause {
   text: string;
   /** The head without numbers that change all the time. */
   key?: string;
+  /** The parts of a head that counts the alarms by kind. */
+  counts?: string[];
+  /** A second line that names the sensors and hosts in alarm. */
+  subjects?: string;
+  /** The name of the failing channel. */
+  channel?: string;
   /** It says that a thaw would ring no phone, and so is never folded. */
   isUnwatched?: boolean;
   /** The id of a sensor whose owner can settle this by choosing a field. */

@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {banner, causeOf} from '../../main/resources/page/banner/findings.js';
+import {banner, causeOf, withSharedFailures} from '../../main/resources/page/banner/findings.js';
 
 const finding = (severity, kind = 'new_kind', remedy = 'look') => ({kind, severity, subject: 'fz', text: 'fz is odd', remedy});
 
@@ -63,4 +63,13 @@ test('each finding that means that no phone would ring stays open below a worse 
     'cannot_judge', 'no_channel', 'channel_gone', 'rule_without_channel', 'bluetooth_deaf', 'sensors_refused', 'host_stalled']) {
     assert.deepEqual(banner([finding('trouble', 'disk_slow'), finding('trouble', kind)], []).more, [], kind);
   }
+});
+
+test('channels that fail without a finding of their own get a line below the one that the finding names', () => {
+  const findings = [{...finding('trouble', 'channel_failing'), subject: 'hook'},
+    {...finding('advice', 'channel_checking'), subject: 'ping'}];
+  const channels = [...['hook', 'ping', 'ntfy', 'Anna'].map(name => ({name, problem: 'no answer'})), {name: 'siren', problem: null}];
+  const causes = [causeOf(findings[0]), causeOf(finding('trouble'))];
+  assert.deepEqual(withSharedFailures(causes, findings, channels).map(cause => cause.channel), ['hook', 'ntfy and Anna', undefined]);
+  assert.deepEqual(withSharedFailures(causes, findings, channels.slice(0, 2)), causes);
 });

@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {keepTargets, moveIfDead, moveIfStalled} from '../../main/resources/page/common/move.js';
+import {canMove, keepTargets, moveIfDead, moveIfStalled} from '../../main/resources/page/common/move.js';
 
 test('a tab leaves only a stalled host, and only for a host that is not stalled', async ({mock}) => {
   mock.method(globalThis, 'fetch', async () => new Response(''));
@@ -18,14 +18,26 @@ test('a tab leaves only a stalled host, and only for a host that is not stalled'
   assert.equal(await hostAfterStallOf('a', 'b', 'c'), 'a');
 });
 
-test('a tab behind a proxy leaves its host after a 502 or 504, but not after a 503', async ({mock}) => {
+test('a tab behind a proxy leaves its host after a 502, a 504 or a 503 in HTML, but not after the peer’s own 503', async ({mock}) => {
   keepTargets({peer: {id: 'a', http: 'a:80'}}, [{id: 'b', http: 'b:80'}]);
-  const hostAfter = async status => {
+  const hostAfter = async (status, type = 'text/plain') => {
     let host = 'a';
-    mock.method(globalThis, 'fetch', async url => new Response('', {status: url === 'healthz' ? status : 200}));
+    mock.method(globalThis, 'fetch', async url => new Response('', url === 'healthz' ? {status, headers: {'Content-Type': type}} : {}));
     globalThis.location.replace = url => { host = new URL(url).hostname; };
     await moveIfDead(60_000);
     return host;
   };
   assert.deepEqual([await hostAfter(502), await hostAfter(504), await hostAfter(503), await hostAfter(200)], ['b', 'b', 'a', 'a']);
+  assert.equal(await hostAfter(503, 'text/html; charset=iso-8859-1'), 'b');
+});
+
+test('a move is promised over plain HTTP and over the peer’s own TLS, but not behind an HTTPS proxy', () => {
+  const isPromised = (address, scheme) => {
+    globalThis.location = new URL(address);
+    keepTargets({peer: {id: 'a', http: scheme + 'a:8080'}}, [{id: 'b', http: scheme + 'b:8080'}]);
+    return canMove();
+  };
+  assert.deepEqual([isPromised('http://proxy/', ''), isPromised('http://a:8080/', 'https://'), isPromised('https://a:8080/', 'https://')],
+    [true, true, true]);
+  assert.deepEqual([isPromised('https://proxy/', ''), isPromised('https://proxy/', 'https://')], [false, false]);
 });

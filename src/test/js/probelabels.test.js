@@ -20,9 +20,14 @@ test('an id that setup has assigned is replaced, but one that the owner has chos
   assert.deepEqual(['lab1-2', 'top', 'lab3'].map(probeLabel), ['probe aaaa on lab1', 'probe top', 'probe lab3']);
 });
 
-test('two serial numbers with the same end are shown in full', () => {
-  learnProbes('sensors', [{id: 'other', serial: '28-111111111a39'}]);
-  assert.equal(probeLabel(ID), 'probe 28-0000075d1a39 on lab2');
+test('serial numbers that end alike show the shortest end that tells them apart', () => {
+  const labelBeside = (...serials) => {
+    learnProbes('sensors', serials.map(serial => ({id: serial, serial})));
+    return probeLabel(ID);
+  };
+  assert.equal(labelBeside('28-111111111a39'), 'probe d1a39 on lab2');
+  assert.equal(labelBeside('28-111111111a39', '28-0000085d1a39'), 'probe 75d1a39 on lab2');
+  assert.equal(labelBeside('3b-0000075d1a39'), 'probe 28-0000075d1a39 on lab2');
 });
 
 test('a sentence reads well with the label', () => {

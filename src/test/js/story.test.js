@@ -1,6 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
+import {learnProbes} from '../../main/resources/page/common/probelabels.js';
 import {filtered, merged} from '../../main/resources/page/logbook/story.js';
 
 test('hosts and changes are one story, in which a change of several events stands once', () => {
@@ -49,4 +50,21 @@ test('a name that begins another does not get its events', () => {
 test('times are written as elsewhere on the page, but not in what a person typed', () => {
   const text = 'see 2026-01-01T00:00Z', summary = `note on A from 2025-12-24T18:00:00.853Z to 1 Mar 2026 08:30 UTC: ${text}`;
   assert.equal(merged([], [logged('note', 'n', summary, {text})])[0].text, `Note on A from 24 Dec 2025, 18:00 to 08:30: ${text}`);
+});
+
+test('a probe is shown by its label, but not in what a person typed', () => {
+  const id = 'lab2-28-0000075d1a39', text = 'swapped ' + id;
+  assert.deepEqual(merged([], [logged('name', id, id + ' is called Freezer'), logged('note', 'n', `note on ${id}: ${text}`, {text})])
+    .map(one => one.text), ['Note on probe 1a39: ' + text, 'Probe 1a39 is called Freezer']);
+});
+
+test('an id that setup has assigned is shown as its probe, but a host of the same name is not', () => {
+  learnProbes('sensors', [{id: 'lab1', serial: '28-00000000aaaa', host: 'lab1'}]);
+  const events = [logged('name', 'lab1', 'lab1 is called Freezer'), logged('host.retired', 'lab1', 'lab1 is retired')];
+  assert.deepEqual(merged([], events).map(one => one.text), ['lab1 is retired', 'Probe aaaa on lab1 is called Freezer']);
+});
+
+test('a test message is one short line', () => {
+  const lineFor = to => merged([], [logged('message', 'm', 'This is a test. Alarms will reach you.', {state: 'test', to})])[0].text;
+  assert.deepEqual(['', 'anna,siren'].map(lineFor), ['Test message', 'Test message to anna and siren']);
 });

@@ -3,7 +3,6 @@
 import {cameFrom, keepTargets, moveIfDead, moveIfStalled, setGroupName} from './common/move.js';
 import {hasTwoTokens, isWall} from './common/access.js';
 import * as addsensor from './sensors/addsensor.js';
-import * as alarms from './alarms/alarms.js';
 import {board, refreshBoard} from './model/board.js';
 import * as care from './sensors/care.js';
 import * as channels from './alarms/channels.js';
@@ -22,6 +21,7 @@ import {showOffers} from './sensors/offers.js';
 import * as overview from './sensors/overview.js';
 import * as past from './alarms/past.js';
 import {showReplication} from './hosts/replication.js';
+import * as rows from './banner/rows.js';
 import * as rules from './alarms/rules.js';
 import {ask, attempt, Refusal} from './common/server.js';
 import * as sensor from './sensors/sensor.js';
@@ -55,7 +55,7 @@ async function round(isFirst) {
   await hosts.refreshSensors();
   showGroup(status, members); // before the charts, which can be slow: an alarm must not wait for them
   shownAt = Date.now();
-  alarms.showAlarms();
+  rows.showAlarms();
   dialog.showAccess();
   if (!isWall) recheck();
   if (!isWall) homescreen.show();
@@ -104,7 +104,7 @@ function soon() {
 
 onChange(soon);
 if (!isWall || hasTwoTokens) identify();
-(isWall ? [await import('./sensors/wall.js')] : [views, menus, alarms, overview, tiles, sensor, channels, charts, download, dialog, notes, past, rules, settings, summary, story, homescreen, addsensor]).forEach(module => module.listen());
+(isWall ? [await import('./sensors/wall.js')] : [views, menus, rows, overview, tiles, sensor, channels, charts, download, dialog, notes, past, rules, settings, summary, story, homescreen, addsensor]).forEach(module => module.listen());
 if (isWall) setInterval(() => !document.hidden && Math.abs(Date.now() - shownAt) > STALE_MS && showOffline(''), 1000);
 document.addEventListener('visibilitychange', soon);
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { charts.redraw(); soon(); });

@@ -1,4 +1,4 @@
-// The header, and the sentence on top.
+// Shows the header, and the banner with its headline and its lines about problems. rows.js adds the alarms.
 
 import {isWall} from '../common/access.js';
 import {board} from '../model/board.js';
@@ -6,7 +6,7 @@ import {$, button, make, refill, say} from '../common/dom.js';
 import {withProbeLabels} from '../common/probelabels.js';
 import {coverageText, health} from './health.js';
 import {link, showHosts} from '../hosts/hosts.js';
-import {keepTargets, others} from '../common/move.js';
+import {canMove, keepTargets, others} from '../common/move.js';
 import {chooseField} from '../alarms/ruleform.js';
 import {now} from '../common/server.js';
 import {titleOf} from '../common/settings.js';
@@ -46,7 +46,7 @@ export function showGroup(s, hosts) {
   const isBlind = !s.peer.ready || board.problem !== ''; // no new reading comes, or none is judged
   document.body.classList.toggle('blind', isBlind);
   const sentence = health(s, hosts);
-  say($('coverage'), isBlind || sentence.tellsCoverage ? '' : coverageText());
+  say($('coverage'), isBlind || sentence.tellsCoverage || !isWall && !s.log.delivered ? '' : coverageText());
   $('coverage').classList.toggle('partial', board.unwatched.length > 0);
   shownAt = now();
   keepTargets(s, hosts);
@@ -59,16 +59,27 @@ export function showGroup(s, hosts) {
 
 const settleButtons = id => id && !isWall ? [button('Choose the value to monitor', () => chooseField(id), {class: 'settle'})] : [];
 
-/** Lines with their remedies folded under them. One that is unfolded stays so while its numbers change. */
-function showCauses(list, causes) {
-  refill(list, JSON.stringify(causes.map(({kinds, text, sensorInDoubt}) => [kinds, Boolean(text), sensorInDoubt])), () => causes.map(({text, sensorInDoubt}) =>
-    make('li', {}, text ? make('details', {}, make('summary'), make('p')) : make('p'), ...settleButtons(sensorInDoubt))));
-  causes.forEach(({head, text}, i) => list.children[i].querySelectorAll('summary, p').forEach((part, n) => say(part, withProbeLabels([head, text][n]))));
+/** Creates a line without its texts. A failing channel's line is a row that begins with the channel's name, except on the wall. */
+function causeLine({text, sensorInDoubt, channel}) {
+  const isRow = Boolean(channel) && !isWall, head = make('span', {class: 'head'});
+  const line = isRow ? make('span', {class: 'cells', 'data-icon': 'unreachable'}, make('span', {}, make('b', {}, channel), ' ', head)) : head;
+  return make('li', {class: isRow ? 'channel' : null},
+    text ? make('details', {}, make('summary', {}, line), make('p', {class: 'remedy'})) : make('p', {}, line), ...settleButtons(sensorInDoubt));
 }
 
-function showHealth({level, key, head, remedy = '', sensorInDoubt = '', text, notes, maintenance = [], more = [], advice = []}) {
+/** Lines with their remedies folded under them. One that is unfolded stays so while its numbers change. */
+function showCauses(list, causes) {
+  refill(list, JSON.stringify(causes.map(({kinds, text, sensorInDoubt, channel}) => [kinds, Boolean(text), sensorInDoubt, channel])), () => causes.map(causeLine));
+  causes.forEach(({head, text}, i) => list.children[i].querySelectorAll('.head, .remedy').forEach((part, n) => say(part, withProbeLabels([head, text][n]))));
+}
+
+/** Joins the counts of a headline so that a line breaks only between them. */
+const unbroken = counts => counts.flatMap((text, i) => [i ? ' · ' : '', make('span', {class: 'count'}, text)]);
+
+function showHealth({level, key, head, counts, subjects = '', remedy = '', sensorInDoubt = '', text, notes, maintenance = [], more = [], advice = []}) {
   $('health').className = level;
-  say($('head'), withProbeLabels(head));
+  refill($('head'), withProbeLabels(head), () => counts ? unbroken(counts) : [withProbeLabels(head)]);
+  say($('subjects'), withProbeLabels(subjects));
   refill($('settle'), sensorInDoubt, () => settleButtons(sensorInDoubt));
   say($('remedy'), withProbeLabels(remedy));
   say($('text'), text);
@@ -92,7 +103,7 @@ export function showOffline(refusal) {
   const id = $('peer').textContent;
   showHealth({level: 'bad', key: `${id || 'This host'} does not answer.`,
     head: id ? `No current values: ${id} has not answered since ${isWall ? moment(shownAt, 0) : clock(shownAt)}.` : 'No values: this host does not answer.',
-    text: (isWall || !id ? '' : 'The values shown are out of date. ') + (refusal ? `The host says: ${refusal}` : others().length ? 'The dashboard switches to another host as soon as one answers.'
+    text: (isWall || !id ? '' : 'The values shown are out of date. ') + (refusal ? `The host says: ${refusal}` : canMove() ? 'The dashboard switches to another host as soon as one answers.'
       : 'Is the host switched on? The dashboard reconnects automatically.'), notes: []});
   refill($('notes'), 'offline', () => others().length ? [make('li', {}, 'The other hosts have the same readings: ',
     ...others().flatMap((name, i) => [i ? ', ' : '', link(name)]))] : []);

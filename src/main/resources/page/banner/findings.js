@@ -1,5 +1,6 @@
 // Turns findings into the lines of the dashboard's banner. The peer detects the problems; this module only chooses wording and colour.
 
+import {names} from '../common/dom.js';
 import {capital} from '../common/units.js';
 
 /**
@@ -7,11 +8,13 @@ import {capital} from '../common/units.js';
  *   command?: string}} Finding
  */
 
-const MAX_ON_WALL = 5, MAX_IF_CROWDED = 3;
+const MAX_ON_WALL = 5, MAX_IF_CROWDED = 3, MAX_CHANNELS_NAMED = 3;
 const TEST_COMMAND = 'peer alarm test';
 const TEST_BUTTON = '“Send a test” under Alarms';
+/** The kinds of finding whose subject is a channel that delivers nothing. */
+const CHANNEL_KINDS = ['channel_failing', 'channel_gone'];
 /** The kinds of finding that are shown in red, because an alarm may reach nobody. */
-const RED_KINDS = ['channel_failing', 'channel_gone', 'rule_without_channel', 'too_many_alarms'];
+const RED_KINDS = [...CHANNEL_KINDS, 'rule_without_channel', 'too_many_alarms'];
 /** The kinds of finding that mean that a sensor could go out of range without anyone being notified. */
 const UNMONITORED_KINDS = ['sensor_quiet', 'no_value', 'no_limit', 'limit_far', 'rule_without_sensor', 'probe_unwatched',
   'snoozed', 'cannot_judge', 'no_channel', 'bluetooth_deaf', 'sensors_refused', 'host_stalled', 'phone_unanswered'];
@@ -59,7 +62,24 @@ export function causeOf(finding) {
   const remedy = remedyOf(finding);
   return {level: RED_KINDS.includes(finding.kind) ? 'bad' : 'warn', head: headlineOf(finding).replaceAll(' °', '\u00a0°'),
     kinds: [finding.kind], isUnwatched: UNMONITORED_KINDS.includes(finding.kind), ...finding.candidates && {sensorInDoubt: finding.subject},
+    ...CHANNEL_KINDS.includes(finding.kind) && {channel: finding.subject},
     text: remedy && withFullStop(/^(peer|sudo) /.test(remedy) ? remedy : capital(remedy))};
+}
+
+/**
+ * Adds a line for the failing channels that have no finding of their own. The peer reports all unreachable servers in one finding, which
+ * names only the first channel.
+ *
+ * @type {(causes: Cause[], findings: Finding[], channels: Channel[]) => Cause[]}
+ */
+export function withSharedFailures(causes, findings, channels) {
+  const reported = findings.filter(one => one.kind.startsWith('channel_')).map(one => one.subject);
+  const others = channels.filter(({name, problem}) => problem && !reported.includes(name)).map(one => one.name);
+  const named = findings.find(one => one.kind === 'channel_failing')?.subject;
+  const first = named && causes.find(cause => cause.channel === named);
+  if (!first || !others.length) return causes;
+  const shared = {...first, channel: names(others, MAX_CHANNELS_NAMED), head: 'Sending fails too.'};
+  return causes.flatMap(cause => cause === first ? [first, shared] : [cause]);
 }
 
 /**

@@ -1,22 +1,24 @@
 // How the alarms and the group are, in one sentence, with what to do about it.
 
 import {isWall} from '../common/access.js';
-import {calmSentence, headline, isCrowded, isLostProbe, lostProbeSentence, placed, quietOnes, quietSentence} from '../alarms/alarms.js';
+import {hostOf, silenceAdvice} from './advice.js';
 import {board, maintenanceWindows} from '../model/board.js';
 import {maintenanceLines, snoozeFindings} from '../alarms/defrost.js';
 import {names} from '../common/dom.js';
 import {explainsAnAlarm, learnFindings} from './explanations.js';
 import {learnDoubts} from '../alarms/fields.js';
-import {banner, causeOf} from './findings.js';
+import {banner, causeOf, withSharedFailures} from './findings.js';
+import {calmSentence, headline, quietOnes, quietSentence} from './headline.js';
 import {readingsUpTo} from '../hosts/hosts.js';
-import {limitsOf, probeOf} from '../model/probes.js';
+import {limitsOf} from '../model/probes.js';
+import {isCrowded} from './rows.js';
 import {allSensors, sensorOf} from '../model/sensors.js';
+import {isLostProbe, lostProbeSentence, placed} from '../alarms/sentence.js';
 import {ask, attempt, clockAhead, now} from '../common/server.js';
 import {state as view} from '../common/state.js';
 import {count, length, moment} from '../common/units.js';
 
 const WRONG_CLOCK_S = 60;
-const CHECK_IT = 'Check its cable, its battery, and its wireless range.';
 let findings = [];
 
 /** Maintenance has lines of its own, and snoozes are worded in the viewer's time zone. */
@@ -35,19 +37,19 @@ export async function refreshFindings() {
 /**
  * @param s the /status of this peer
  * @param hosts what is known of it and of the others
- * @return {level, key, head, remedy, text, notes, maintenance, more, advice}: level is good, plain, maintenance, warn or bad; key is the sentence without numbers that change all the time
+ * @return {level, key, head, counts, subjects, remedy, text, notes, maintenance, more, advice}: level is good, plain, maintenance, warn or bad; key is the sentence without numbers that change all the time
  */
 export function health(s, hosts) {
   const canUnfoldAlarms = !isWall && !view.sensor;
   const separate = canUnfoldAlarms ? findings.filter(one => !explainsAnAlarm(one)) : findings;
   const group = sentence(s), shown = banner(separate, causes(s, group), isWall, isCrowded()), [first, ...notes] = shown.causes;
   const facts = group.kinds ? '' : `${group.head} ${group.text}`.trim();
-  const top = first ? {head: first.head, key: first.key ?? first.head, remedy: first.text, sensorInDoubt: first.sensorInDoubt, text: facts}
+  const top = first ? {...first, level: shown.level, key: first.key ?? first.head, remedy: first.text, text: facts}
     // People come for their freezers, so the hosts take the second line.
     : group.isCalm ? {...withoutProblems(group), text: facts} : {key: group.head, ...group};
   const clocks = hosts.flatMap(clockNotes); // nobody can unfold them on a wall
   return {...shown, ...top, maintenance: maintenanceLines(),
-    notes: isWall ? [...notes, ...clocks] : notes, more: isWall ? shown.more : [...shown.more, ...clocks]};
+    notes: isWall ? [...notes, ...clocks] : withSharedFailures(notes, findings, board.channels), more: isWall ? shown.more : [...shown.more, ...clocks]};
 }
 
 function withoutProblems(group) {
@@ -73,7 +75,6 @@ function causes(s, group) {
   const ringing = board.alarms.filter(alarm => alarm.host && alarm.kind !== 'disk').map(alarm => alarm.host);
   const unrung = group.isMissing ? Object.keys(s.missing_since).filter(host => !ringing.includes(host)) : [], gone = [...ringing, ...unrung];
   const quiet = s.peer.fetching ? [] : quietOnes().filter(one => !pastLimits.some(({subject}) => subject === one.name));
-  const hostOf = id => (probeOf(sensorOf(id), id) ?? sensorOf(id))?.host;
   const lostProbes = quiet.filter(one => isLostProbe(one.sensor)), unjudged = quiet.filter(one => !lostProbes.includes(one));
   const on = hosts => unjudged.filter(one => hosts.includes(hostOf(one.sensor))), others = unjudged.filter(one => !on(gone).includes(one));
   const kinds = [...missed.every(one => gone.includes(one.subject)) ? ['host_missing'] : [], ...on(gone).length ? ['sensor_quiet'] : []];
@@ -84,8 +85,8 @@ function causes(s, group) {
       head: placed(causeOf(one).head, {sensor: allSensors().find(sensor => sensor.name === one.subject)?.id ?? one.subject})})),
     !group.isMissing ? group.kinds && group : unrung.length > 0 && {...group, kinds, isUnwatched: Boolean(first),
       head: !first ? group.head : `${first.name}${rest.length ? ` and ${rest.length} more are` : ' is'} not monitored. ${group.head}`},
-    others.length > 0 && {level: 'warn', head: quietSentence(others), text: CHECK_IT, kinds: ['sensor_quiet'], isUnwatched: true},
-    lostProbes.length > 0 && {level: 'warn', text: CHECK_IT, kinds: ['sensor_quiet'],
+    others.length > 0 && {level: 'warn', head: quietSentence(others), text: silenceAdvice(others, s), kinds: ['sensor_quiet'], isUnwatched: true},
+    lostProbes.length > 0 && {level: 'warn', text: silenceAdvice(lostProbes, s), kinds: ['sensor_quiet'],
       head: lostProbes.length === 1 ? lostProbeSentence(lostProbes[0])
         : `${lostProbes.length} probes are silent, but another probe still monitors each sensor: ${names(lostProbes.map(one => one.name), 4)}.`},
   ].filter(cause => cause);
@@ -109,7 +110,7 @@ function sentence(s) {
   if (missing.length) return missed(s, missing, there);
   if (!s.log.delivered) {
     return {level: 'plain', head: there.length > 1 ? `${there.length} hosts are ready. There are no readings yet.` : `${id} is ready. There are no readings yet.`,
-      text: 'Next, connect a sensor to a host, and run peer setup there.'};
+      text: isWall ? 'Next, connect a sensor to a host, and run peer setup there.' : ''};
   }
   if (there.length > 1) {
     const all = there.length === 2 ? 'Both hosts' : `All ${there.length} hosts`;

@@ -16,6 +16,7 @@ import {apart} from './plots.js';
 import {isPair, probeOf} from '../model/probes.js';
 import {allSensors, canonical, everySensor, IDS_AT_ONCE, nameOf, newest, sensorOf, shownName} from '../model/sensors.js';
 import {ask, attempt, changesSent, now} from '../common/server.js';
+import {loadStats} from './stats.js';
 import {addToCharts, change, charted, MOST_CHARTED, onChange, state, toggled, zoom} from '../common/state.js';
 import {capital, converted, described, isDerived, moment, rawValuesOf} from '../common/units.js';
 
@@ -148,6 +149,8 @@ async function load(sensors, quantities) {
   }
   found.limits = (board.rules.length ? (await ask('alarms/limits', {sensor: sensors})).limits : []).flatMap(limit => ['low', 'high']
     .filter(side => limit[side] !== null).map(side => ({...limit, isHigh: side === 'high', value: converted(limit.quantity, limit[side])})));
+  const gauges = quantities.filter(name => byKind(name, sensors.map(id => ({id})), found).some(chart => chart.kind === 'lines'));
+  found.stats = await loadStats(state.sensor, state.sensor ? gauges : [], found);
   found.listed = state.sensor ? [...await allNotes(sensors[0]), ...found.notes] : found.notes;
   found.calibrations = await calibrationMarks(sensors, found);
   found.alarms = [...past.filter(alarm => alarm.until), ...board.alarms]
@@ -156,19 +159,19 @@ async function load(sensors, quantities) {
 }
 
 /** The charts of one quantity, before those with lines are split. */
-function byKind(quantity, sensors) {
-  const those = sensors.filter(({id}) => has[id].includes(quantity) || data.lines[id]?.[quantity]).map(sensor => {
+function byKind(quantity, sensors, {lines: loaded, isDaily}) {
+  const those = sensors.filter(({id}) => has[id].includes(quantity) || loaded[id]?.[quantity]).map(sensor => {
     const present = sensorOf(sensor.id) && rawValuesOf(sensorOf(sensor.id)).find(([name]) => name === quantity)?.[1];
     const words = wordsOf(sensor.id, quantity, present);
     return {...sensor, name: lineName(sensor.id), owner: nameOf(sensor.id), words, kind: words ? 'onOff' : isCounter(sensor.id, quantity) ? 'counter' : 'lines'};
   });
   return [...new Set(those.map(sensor => sensor.kind))].map(kind =>
-    ({kind, quantity, sensors: those.filter(sensor => sensor.kind === kind), per: kind !== 'counter' ? '' : data.isDaily ? 'day' : 'hour'}));
+    ({kind, quantity, sensors: those.filter(sensor => sensor.kind === kind), per: kind !== 'counter' ? '' : isDaily ? 'day' : 'hour'}));
 }
 
 /** Sensors are sorted into charts once for a view: otherwise a line could change its chart with each poll. */
 function build(view, quantities, sensors) {
-  const charts = quantities.flatMap(quantity => byKind(quantity, sensors));
+  const charts = quantities.flatMap(quantity => byKind(quantity, sensors, data));
   const key = view + JSON.stringify([charts, isPhone(), sensors.map(({id}) => Object.keys(data.lines[id] ?? {}).sort())]);
   if ($('panels').dataset.key === key) return;
   $('panels').dataset.key = key;

@@ -2,6 +2,7 @@
 
 import {color, make, say} from '../common/dom.js';
 import {drawBehind, PLOTS} from './plots.js';
+import {showStats} from './stats.js';
 import {described, ticks} from '../common/units.js';
 
 /* global uPlot */
@@ -46,8 +47,8 @@ export function panel({kind, quantity, sensors, per}, shared, onCursor, onZoom) 
     entry.item = make('li', {}, entry.swatch, make('span', {title: sensor.name}, sensor.name), entry.range, entry.now);
     return entry;
   });
-  const place = make('div', {class: 'plot'});
-  const box = make('figure', {'data-quantity': quantity, 'data-kind': kind}, make('figcaption', {}, make('h3', {}, title), when), place,
+  const place = make('div', {class: 'plot'}), stats = make('dl', {class: 'stats'});
+  const box = make('figure', {'data-quantity': quantity, 'data-kind': kind}, make('figcaption', {}, make('h3', {}, title), when), stats, place,
     make('ul', {class: 'legend'}, ...legend.map(entry => entry.item)));
   let plot = null, content = null, latest = null;
 
@@ -91,7 +92,8 @@ export function panel({kind, quantity, sensors, per}, shared, onCursor, onZoom) 
       return content.span && hasScale ? 6.5 * Math.max(label(least, step).length, label(greatest, step).length) + 14 : 0;
     },
 
-    draw({times}) {
+    draw({times, stats: figures}) {
+      showStats(stats, quantity, figures.get(quantity));
       const columns = [times, ...hasLines ? content.columns : [times.map(() => 0)]];
       if (plot) plot.setData(columns);
       else plot = new uPlot(options(place.clientWidth), columns, place);

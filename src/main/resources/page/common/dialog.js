@@ -77,7 +77,7 @@ function tokenBox() {
  * @param isChange false if it only reads, and so needs no token
  * @param isSigned true if the typed name is recorded even with a named link, because several people may share the device
  */
-export function form({title, about, fields = [], action, send, isChange = true, needsName = false, isSigned = false}) {
+export function form({title, about = /** @type {string | Element} */ (''), fields = [], action, send, isChange = true, needsName = false, isSigned = false}) {
   const isLocked = () => isChange && !mayChange();
   const locked = tokenBox(), problem = make('p', {class: 'problem', role: 'alert'}), submit = make('button', {class: 'main'}, action);
   const author = make('input', {name: 'author', maxlength: 60, autocomplete: 'name', required: needsName,

@@ -7,7 +7,7 @@ const PROBE_MS = 2000;
 /** A name of the group (--mdns) passes to a living host by itself, and is the better address to stay on. */
 const WAIT_MS = 3000, NAME_WAIT_MS = 20_000;
 export const LOOPBACK = /^(127\.|localhost$|\[::1]$)/;
-let targets = [], hasKey = false, isGroupName = false, own = '';
+let targets = [], hasKey = false, isGroupName = false, own = '', isBehindHttps = false;
 
 /** The host that this tab has left, if it has just moved. */
 export const cameFrom = /^[\w.-]{1,64}$/.exec(new URLSearchParams(location.hash.slice(1)).get('left') ?? '')?.[0] ?? '';
@@ -22,6 +22,7 @@ export function keepTargets(s, hosts) {
   const hasTls = s.peer.http.startsWith('https://');
   own = s.peer.id;
   hasKey = hasTls && location.protocol === 'http:';
+  isBehindHttps = location.protocol === 'https:' && !(hasTls && s.peer.http.endsWith(':' + (location.port || 443)));
   const isProved = host => host.http && (!hasTls || !host.error && host.http.startsWith('https://'));
   const target = host => ({id: host.id, origin: origin(host.http), isSameRelease: host.version === s.peer.version});
   targets = hosts.map(host => isProved(host) ? target(host) : targets.find(({id}) => id === host.id)) // a busy member stays where it was
@@ -30,6 +31,9 @@ export function keepTargets(s, hosts) {
 }
 
 export const others = () => targets.map(target => target.id);
+
+/** Returns whether the tab can be expected to move. Behind an HTTPS proxy, the browser blocks plain HTTP, and distrusts the group's CA. */
+export const canMove = () => targets.length > 0 && !isBehindHttps;
 
 /** The present view on that host, with the tokens; '' if it has no page. Without a key a change token is valid on one host only, and stays here. */
 export function linkTo(id, more = '') {

@@ -7,6 +7,8 @@ import {capital} from './units.js';
 const SERIAL = /\b[0-9a-f]{2}-[0-9a-f]{12}\b/;
 /** Matches an id with a serial number, the words before it that the label makes redundant, and a host after it. */
 const MENTION = new RegExp(`(?:a probe, whose id is |[Pp]robe |[Ss]ensor )?((?:[\\w.-]+-)?${SERIAL.source}[\\w-]*)( on )?`, 'g');
+/** A serial number has twelve digits after its family code, which is shown whole or not at all. */
+const MIN_DIGITS = 4, MAX_DIGITS = 12;
 const COMMAND = /\bpeer [a-z]|$/;
 /** @type {Record<'probes' | 'sensors', Located[]>} What /probes and /sensors have listed. The first knows best where a probe is. */
 const known = {probes: [], sensors: []};
@@ -22,10 +24,12 @@ export function locate(id) {
   return {id, serial: probe?.serial ?? SERIAL.exec(id)?.[0], host: probe?.host};
 }
 
-/** @type {(probe: Located) => string} Returns the end of the serial number, or all of it if another probe's ends the same way. */
+/** @type {(probe: Located) => string} Returns the shortest end of the serial number that no other probe's has. */
 export function shortSerial({serial}) {
-  const isAmbiguous = allKnown().some(other => other.serial !== serial && other.serial?.endsWith(serial.slice(-4)));
-  return isAmbiguous ? serial : serial.slice(-4);
+  const others = allKnown().map(other => other.serial).filter(other => other && other !== serial);
+  let digits = MIN_DIGITS;
+  while (digits < serial.length && others.some(other => other.endsWith(serial.slice(-digits)))) digits++;
+  return digits > MAX_DIGITS ? serial : serial.slice(-digits);
 }
 
 /** @type {(probe: Located) => string} */

@@ -18,8 +18,10 @@ export class Refusal extends Error {
   }
 }
 
-/** Returns whether a reverse proxy reports that the host does not answer. A peer never sends these statuses. */
-export const isGatewayError = answer => answer.status === 502 || answer.status === 504;
+const isHtml = answer => Boolean(answer.headers.get('Content-Type')?.startsWith('text/html'));
+
+/** Returns whether a reverse proxy reports that the host does not answer. A peer never sends 502 or 504, and its 503 is plain text. */
+export const isGatewayError = answer => answer.status === 502 || answer.status === 504 || answer.status === 503 && isHtml(answer);
 
 /** Like `fetch`, but also fails if only a proxy answers. */
 async function request(url, options) {
@@ -113,7 +115,6 @@ export async function preflight(url) {
 
 async function read(answer) {
   if (answer.ok) return answer.json();
-  const isHtml = answer.headers.get('Content-Type')?.startsWith('text/html');
-  const reason = isHtml ? '' : (await answer.text()).trim().slice(0, MOST_REASON);
+  const reason = isHtml(answer) ? '' : (await answer.text()).trim().slice(0, MOST_REASON);
   throw new Refusal(reason || `HTTP status ${answer.status}, probably from a proxy. Reload the dashboard.`, answer.status);
 }

@@ -145,17 +145,19 @@ function stateOf(status, host) {
   return {level: 'good', state: role};
 }
 
+/** @type {(status: Status) => Map<string, string>} Returns when each host was last stopped cleanly. It may be running again. */
+export const stoppedHosts = status => new Map(status.timeline.flatMap(({at, left = []}) => left.map(id => [id, at])));
+
 /** @type {(status: Status, hosts: Host[]) => Row[]} */
 export function rowsOf(status, hosts) {
   const ago = (/** @type {string} */ time) => length((now() - Date.parse(time)) / 1000);
   // `missing_since` has only hosts that failed since this host started. Alarms also cover hosts that were shut down or failed earlier.
   const gone = board.alarms.filter(({host}) => host).map(({host, since}) => [host, since]);
   const missing = {...Object.fromEntries(gone), ...status.missing_since};
-  const stopped = Object.fromEntries(status.timeline.flatMap(({at, left = []}) => left.map(id => [id, at])));
   const rows = [...hosts.map(host => ({...host, ...stateOf(status, host), delivered: logEnd(host, status)})),
     ...Object.entries(missing).map(([id, since]) => ({id, level: 'bad', state: 'missing for ' + ago(since), isMissing: true})),
     ...board.retired.map(id => ({id, level: 'plain', state: 'retired'})),
-    ...Object.entries(stopped).map(([id, at]) => ({id, level: 'warn', state: `stopped ${ago(at)} ago`, isMissing: true}))];
+    ...[...stoppedHosts(status)].map(([id, at]) => ({id, level: 'warn', state: `stopped ${ago(at)} ago`, isMissing: true}))];
   return rows.filter((row, i) => rows.findIndex(({id}) => id === row.id) === i); // The first state that applies to a host counts.
 }
 

@@ -1,9 +1,9 @@
 // The Logbook view: the logbook's alarms and changes, merged with the host events that this host observed.
 
-import {$, make, refill} from '../common/dom.js';
+import {$, make, names, refill} from '../common/dom.js';
 import {midnight} from '../model/history.js';
 import {polled} from '../common/poll.js';
-import {withProbeLabels} from '../common/probelabels.js';
+import {locate, probeLabel, withProbeLabels} from '../common/probelabels.js';
 import {askSensors} from '../model/sensors.js';
 import {attempt, now} from '../common/server.js';
 import {go, refresh, state} from '../common/state.js';
@@ -15,9 +15,13 @@ import {capital, day, moment} from '../common/units.js';
 const SAME_CHANGE_MS = 1000, EVERY_MS = 60_000, RECENT_EVENTS = 200, MAX_SENSORS = 10_000;
 /** Matches a UTC time in an event's text, in the current format or in the ISO format of releases before 0.9.0. */
 const UTC_TIME = /\d\d? [A-Z][a-z]{2} \d{4} \d\d:\d\d(:\d\d)? UTC|\d{4}-\d\d-\d\dT\d\d:\d\d(:[\d.]+)?Z/g;
+/** The kinds of event whose key is a probe's id. */
+const PROBE_KINDS = ['name', 'calibration'];
+/** Matches the author that the peer stores, with the browser's address, if the user has given no name. */
+const UNNAMED_AUTHOR = /^page at (\S+)$/;
 /** @type {Record<string, string>} Icon names, looked up by an event's kind and then by its topic. */
 const ICONS = {'alarm.cleared': 'check', 'alarm.ack': 'check', 'alarm.snooze': 'snooze', 'check': 'check', 'rule': 'limit',
-  'alarms': 'alarm', 'notes': 'note', 'changes': 'edit', 'hosts': 'host'};
+  'message': 'phone', 'alarms': 'alarm', 'notes': 'note', 'changes': 'edit', 'hosts': 'host'};
 const askNewest = polled('logbook?news&last=' + RECENT_EVENTS, EVERY_MS, /** @type {LogbookEvent[]} */ ([]));
 const askAll = polled('logbook?news', EVERY_MS, /** @type {LogbookEvent[] | null} */ (null));
 /** @type {Sensor[]} The sensors that the filter offers. Hidden ones are included, since an audit also covers last year's freezers. */
@@ -26,15 +30,21 @@ let sensorsDue = 0, wantsOlder = false;
 
 const filter = (/** @type {string} */ name) => /** @type {HTMLSelectElement} */ ($('story-' + name));
 
+/** @type {(text: string, id: string) => string} Also replaces an id without a serial number, such as lab2, which setup assigns. */
+const withLeadingLabel = (text, id) =>
+  locate(id).serial && text.startsWith(id + ' ') ? capital(probeLabel(id)) + text.slice(id.length) : text;
+
 /**
  * Returns an event's text, with UTC times converted to the viewer's time zone. Text that a user typed at the end of a note is unchanged.
  *
  * @param {LogbookEvent} event
  */
-function sentenceOf({time, fields: {summary, outage, text = ''}}) {
-  if (outage) return outage;
+function sentenceOf({time, kind, key, fields: {summary, outage, state: messageState, to, text = ''}}) {
+  if (outage) return withProbeLabels(outage);
+  if (kind === 'message' && messageState === 'test') return 'Test message' + (to ? ' to ' + names(to.split(',')) : '');
   const typed = summary.endsWith(text) ? text : '', generated = summary.slice(0, summary.length - typed.length);
-  return generated.replace(UTC_TIME, utc => moment(Date.parse(utc), Date.parse(time))).replace(/^note /, capital) + typed;
+  const labelled = withProbeLabels(PROBE_KINDS.includes(kind) ? withLeadingLabel(generated, key) : generated);
+  return labelled.replace(UTC_TIME, utc => moment(Date.parse(utc), Date.parse(time))).replace(/^note /, capital) + typed;
 }
 
 /**
@@ -60,9 +70,15 @@ export function merged(timeline, news) {
  * @param {{topic: string, sensor?: Sensor, names?: string[]}} wanted the filter. `topic` may also be 'all', or 'usual' for everything
  *   except host events. `names` lists the names of all sensors
  */
-export function filtered(timeline, news, {topic, sensor, names = []}) {
-  const all = sensor ? merged([], eventsOf(sensor, news, names)) : merged(timeline, news);
+export function filtered(timeline, news, {topic, sensor, names: allNames = []}) {
+  const all = sensor ? merged([], eventsOf(sensor, news, allNames)) : merged(timeline, news);
   return all.filter(one => topic === 'usual' ? one.topic !== 'hosts' : ['all', one.topic].includes(topic));
+}
+
+/** @type {(author: string) => HTMLElement} */
+function authorLabel(author) {
+  const [, address] = UNNAMED_AUTHOR.exec(author) ?? [];
+  return make('small', {title: address ?? null}, ' ·\u00a0' + (address ? 'dashboard' : author));
 }
 
 /** @param {Happening} happening */
@@ -70,7 +86,7 @@ function row({at, kind, text, by, topic}) {
   const time = Date.parse(at);
   return make('li', {'data-kind': kind, 'data-icon': ICONS[kind] ?? ICONS[topic]},
     make('time', {datetime: at}, moment(time, time)),
-    make('p', {}, text.replaceAll(' °', '\u00a0°'), by ? make('small', {}, ' ·\u00a0' + by) : null));
+    make('p', {}, text.replaceAll(' °', '\u00a0°'), by ? authorLabel(by) : null));
 }
 
 /** @param {Happening[]} all */

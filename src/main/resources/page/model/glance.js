@@ -17,7 +17,7 @@ const WORST_FIRST = ['ringing', 'handled', 'beyond', 'quiet', 'maintenance', 'wi
 export const isRinging = alarm => alarm.state === 'raised' && !alarm.snoozed;
 
 /**
- * @param {Limit} limit
+ * @param {{low?: number | null, high?: number | null}} limit
  * @param {number} value
  * @returns {'above' | 'below' | ''}
  */

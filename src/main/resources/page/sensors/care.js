@@ -7,6 +7,7 @@ import {defrost} from '../alarms/defrost.js';
 import {act, check, commit, field, form, menu} from '../common/dialog.js';
 import {$, button, make, refill, say} from '../common/dom.js';
 import {instruct} from '../alarms/instruction.js';
+import {existingSpelling, rename} from './naming.js';
 import {addNote} from '../charts/notes.js';
 import {polled} from '../common/poll.js';
 import {probeLabel} from '../common/probelabels.js';
@@ -40,7 +41,7 @@ export function showMenu(id) {
   const others = [
     ...sensorOf(id) ? [['What to do', () => instruct(sensorOf(id)), 'help']] : [],
     ['Show in the logbook', () => openLogbookOf({id: canonical(id), name}), 'list'],
-    ['Rename', () => rename(id, ids, name), 'edit'],
+    ['Rename', () => rename({id, ids, name}), 'edit'],
   ];
   const monitoring = [
     ['Add a rule', () => addRule(id), 'plus'],
@@ -56,25 +57,13 @@ export function showMenu(id) {
   menu(name, sensorOf(id)?.place ?? '', common, others, [['Monitoring', monitoring], ['This sensor', itself]]);
 }
 
-function rename(id, ids, before) {
-  const isOne = ids.length === 1, hadName = !isOne || before !== id, sensor = isOne ? id : before;
-  form({title: 'Rename ' + before, action: 'Rename',
-    fields: [field('Name', make('input', {name: 'name', maxlength: 100, autocomplete: 'off', value: hadName ? before : ''}),
-      'Two probes with the same name count as one sensor. Leave this empty to remove the name.')],
-    send(values) {
-      const name = values.name.trim(), canGoBack = isOne || name && !allSensors().some(other => other.name === name);
-      const back = hadName ? {sensor: isOne ? id : name, name: before} : {sensor, undo: true};
-      return commit('name', name ? {sensor, name} : {sensor, undo: true}, canGoBack ? ['name', back] : null);
-    }});
-}
-
 function place(name, before) {
   const places = [...new Set(allSensors().map(sensor => sensor.place))].filter(one => one);
   form({title: `Where is ${name}?`, action: 'Save',
     fields: [field('Place', make('input', {name: 'place', maxlength: 100, autocomplete: 'off', list: 'places', value: before ?? ''}), 'Leave this empty to remove the place.'),
       make('datalist', {id: 'places'}, ...places.map(one => new Option(one))),
       field('Sensor', make('input', {name: 'pattern', required: true, maxlength: 100, autocomplete: 'off', value: name}), 'A pattern such as Freezer* matches all sensors whose names begin with Freezer.')],
-    send: ({pattern, place: typed}) => commit('place', {pattern, place: typed, undo: !typed.trim()},
+    send: async ({pattern, place: typed}) => commit('place', {pattern, place: await existingSpelling(typed, pattern.trim()), undo: !typed.trim()},
       pattern === name ? ['place', {pattern, place: before, undo: !before}] : null)});
 }
 

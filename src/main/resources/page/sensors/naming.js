@@ -1,10 +1,12 @@
-// Saves the name, place and limit of a new thermometer. If a sensor already has the name, the thermometer becomes one of its probes.
+// Saves the names and places that a user types. A probe that gets the name of another sensor becomes one of that sensor's probes.
 
-import {done} from '../common/dialog.js';
+import {commit, done, field, form} from '../common/dialog.js';
+import {button, make} from '../common/dom.js';
 import {durationOf} from '../alarms/limitfields.js';
 import {addRule, limitText, quoted} from '../alarms/ruleform.js';
-import {askSensors, MOST_SENSORS} from '../model/sensors.js';
+import {askSensors, everySensor, MOST_SENSORS} from '../model/sensors.js';
 import {ask, Refusal, tell} from '../common/server.js';
+import {matches} from '../model/topics.js';
 import {refreshWired, wired} from '../model/wired.js';
 
 /** @type {(typed: string) => string} Returns a name as the peer stores it. */
@@ -66,6 +68,21 @@ async function replaceNamesake(id, name) {
 }
 
 /**
+ * Returns the spelling that other sensors use for a typed place, so that "cellar" does not start a second place beside "Cellar". The
+ * sensors that get the place do not count, or its letter case could never be corrected.
+ *
+ * @type {(typed: string, pattern: string) => Promise<string>}
+ */
+export async function existingSpelling(typed, pattern) {
+  const place = normalized(typed);
+  /** @type {Sensor[]} */
+  const sensors = place ? await everySensor() : [];
+  const inUse = sensors.filter(({name, ids}) => ![name, ...ids].some(own => matches(pattern, own))).map(sensor => sensor.place);
+  if (inUse.includes(place)) return place;
+  return inUse.find(other => other?.toLowerCase() === place.toLowerCase()) ?? place;
+}
+
+/**
  * Saves the form. If the peer rejects one request, it is safe to send them all again.
  *
  * @param {string} id
@@ -78,10 +95,46 @@ export async function saveNewSensor(id, values, unit, hasChoice) {
   const delay = Number(values.delay) ? ' for ' + durationOf(Number(values.delay)) : '';
   const namesake = await namesakeOf(id, name), hasLimit = namesake && await hasTemperatureLimit(namesake);
   const answers = [await tell('name', {sensor: await replaceNamesake(id, name), name})];
-  if (values.place.trim() && !namesake?.place) answers.push(await tell('place', {pattern: name, place: values.place}));
+  const place = namesake?.place ? '' : await existingSpelling(values.place, name);
+  if (place) answers.push(await tell('place', {pattern: name, place}));
   if (limit && hasLimit) answers.push({text: `Added the probe to ${name}, which keeps its own limit.`});
   else if (limit) answers.push(await tell('alarms/add', {rule: `${quoted(name)} ${limit}${delay}`, unit}));
   // Reverse the responses, because the limit matters most and all lines but the first are collapsed.
   done(answers.map(answer => answer.text).reverse().join('\n'));
   if (hasChoice && !hasLimit) await addRule(id);
+}
+
+/** @type {(name: string, save: () => Promise<void>, goBack: () => void) => void} */
+export function confirmSameSensor(name, save, goBack) {
+  const no = button('No, choose another name', goBack);
+  form({title: `Does this probe measure ${name} too?`, action: 'Yes, it does', send: save,
+    about: `There is already a sensor named ${name}. With the same name, this probe becomes its second probe, or replaces its failed `
+      + 'probe. The sensor keeps its place and limits.',
+    fields: [no]});
+  no.focus(); // A second press of Enter must not merge two freezers.
+}
+
+/** @typedef {{id: string, ids: string[], name: string}} Renamed */
+
+/** @type {(renamed: Renamed, name: string, namesake?: Sensor) => Promise<void>} An empty name removes the name. */
+async function saveName({id, ids, name: before}, name, namesake) {
+  const isOne = ids.length === 1, sensor = isOne ? id : before;
+  // The newest place of any probe applies to the whole sensor. The renamed probe keeps its own entry, for an Undo or Separate.
+  if (namesake?.place) await tell('place', {pattern: name, place: namesake.place});
+  const canGoBack = isOne || name && !namesake;
+  const back = isOne && before === id ? {sensor, undo: true} : {sensor: isOne ? id : name, name: before};
+  await commit('name', name ? {sensor, name} : {sensor, undo: true}, canGoBack ? ['name', back] : null);
+}
+
+/** @type {(renamed: Renamed, typed?: string) => void} */
+export function rename(renamed, typed) {
+  const {id, ids, name: before} = renamed, current = ids.length === 1 && before === id ? '' : before;
+  form({title: 'Rename ' + before, action: 'Rename',
+    fields: [field('Name', make('input', {name: 'name', maxlength: 100, autocomplete: 'off', value: typed ?? current}),
+      'Two probes with the same name count as one sensor. Leave this empty to remove the name.')],
+    async send(/** @type {Record<string, string>} */ values) {
+      const name = normalized(values.name), namesake = name && name !== before ? await namesakeOf(id, name) : undefined;
+      if (namesake) confirmSameSensor(name, () => saveName(renamed, name, namesake), () => rename(renamed, name));
+      else await saveName(renamed, name);
+    }});
 }

@@ -1,6 +1,6 @@
 // The tiles of wired probes that are connected but not read, and the dialogs that add them.
 
-import {act, commit, done, field, form, learnMore, menu, perform, select} from '../common/dialog.js';
+import {act, commit, done, field, form, inform, learnMore, menu, perform, select} from '../common/dialog.js';
 import {$, button, make, refill} from '../common/dom.js';
 import {shortSerial, wiredLabel} from '../common/probelabels.js';
 import {tell} from '../common/server.js';
@@ -8,6 +8,8 @@ import {capital} from '../common/units.js';
 import {openNameDialog} from './thermometer.js';
 import {isPair} from '../model/probes.js';
 import {sensorOf} from '../model/sensors.js';
+import {stepList, STEPS, WIRED} from './steps.js';
+import {showFirstStep} from './welcome.js';
 import {refreshWired, wired} from '../model/wired.js';
 
 /** @typedef {import('../model/wired.js').WiredProbe} WiredProbe */
@@ -29,6 +31,7 @@ export function showOffers() {
   const shown = wired.offered.filter(({state, dismissed}) => ['new', 'moved', 'replaced'].includes(state) && !dismissed);
   refill($('offers'), JSON.stringify([shown, wired.silent, wired.added]),
     () => shown.map(probe => probe.state === 'replaced' ? replacedTile(probe) : offerTile(probe)));
+  showFirstStep(shown.some(probe => probe.state !== 'replaced'));
 }
 
 /** @type {(probe: WiredProbe, title: string, note: string, buttons: HTMLElement[]) => HTMLElement} */
@@ -117,7 +120,7 @@ export function chooseReplacement(old) {
   const spares = wired.offered.filter(probe => probe.id !== old.id), title = `Replace ${wiredLabel(old)}`;
   if (!spares.length) {
     menu(title, 'No unused probe is connected. Connect the new probe to any host, and then press Replace again.',
-      [['Show how to wire a probe', () => $('add-sensor').click(), 'help']]);
+      [['Show how to wire a probe', () => inform(WIRED, async () => [stepList(STEPS[WIRED])]), 'help']]);
     return;
   }
   const options = spares.map((probe, i) => [String(i), capital(wiredLabel(probe)) + (probe.name ? ', last in ' + probe.name : '')]);

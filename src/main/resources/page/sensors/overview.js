@@ -17,6 +17,7 @@ import {change, charted, hasTiles, MOST_CHARTED, onChange, RANGES, settle, state
 import {setValueless} from './thermometer.js';
 import {receiversOf, refreshSparks, showTiles} from './tiles.js';
 import {count} from '../common/units.js';
+import {showWelcome} from './welcome.js';
 
 const PAGE_SIZE = 120, FEW = 24, FIRST_CHARTED = 3, DAY_S = 86_400;
 const askLimits = polled('alarms/limits', 30_000, {limits: /** @type {Limit[]} */ ([])});
@@ -70,7 +71,8 @@ export async function refresh(hosts, shared = [], isCopying = false) {
   showOpenSensor();
   shown.sort((a, b) => Number(isInAlarm(b)) - Number(isInAlarm(a)));
   const groups = isByName ? byPlace(shown, state.favourites) : [{title: '', members: shown}];
-  showFinder(matching, valueless.length);
+  showFinder(matching);
+  showEmptyView(matching + valueless.length === 0, isCopying);
   showTiles(state.isList ? [] : groups, valueless, mock, shared);
   showList(state.isList && shown.length ? groups : [], mock);
 }
@@ -124,8 +126,8 @@ async function chooseInitialCharts(sensors) {
   settle({sensors: state.sensors ?? chosen.map(s => s.id), range});
 }
 
-/** @type {(matching: number, valueless: number) => void} */
-function showFinder(matching, valueless) {
+/** @param {number} matching */
+function showFinder(matching) {
   const pages = Math.ceil(matching / PAGE_SIZE), isMany = matching > FEW || state.match !== '';
   document.body.classList.toggle('many', isMany);
   $('finder').hidden = !isMany && state.sort === 'name';
@@ -136,7 +138,13 @@ function showFinder(matching, valueless) {
   say($('page'), `${state.page + 1} of ${count(pages)}`);
   $('as-tiles').setAttribute('aria-pressed', String(!state.isList));
   $('as-list').setAttribute('aria-pressed', String(state.isList));
-  $('empty').hidden = matching + valueless > 0;
+}
+
+/** @type {(isEmpty: boolean, isCopying: boolean) => void} */
+function showEmptyView(isEmpty, isCopying) {
+  const isNew = isEmpty && !state.match && !isCopying;
+  showWelcome(isNew);
+  $('empty').hidden = !isEmpty || isNew;
   say($('empty'), state.match ? 'No sensor name or place matches your search.'
     : 'No readings yet. The tile of a sensor appears here with its first reading.');
 }

@@ -5,7 +5,7 @@ import {button, make, say} from '../common/dom.js';
 import {shortSerial} from '../common/probelabels.js';
 import {alternativesOf} from '../alarms/fields.js';
 import {limitFields} from '../alarms/limitfields.js';
-import {isNameInUse, saveNewSensor} from './naming.js';
+import {confirmSameSensor, isNameInUse, saveNewSensor} from './naming.js';
 import {allSensors, askSensors, sensorOf} from '../model/sensors.js';
 import {Refusal} from '../common/server.js';
 import {amount, degrees, valuesOf} from '../common/units.js';
@@ -110,14 +110,4 @@ export function openNameDialog(id, model, typed = {}) {
       else await save();
     }});
   followValue(id, value);
-}
-
-/** @type {(name: string, save: () => Promise<void>, goBack: () => void) => void} */
-function confirmSameSensor(name, save, goBack) {
-  const no = button('No, choose another name', goBack);
-  form({title: `Does this probe measure ${name} too?`, action: 'Yes, it does', send: save,
-    about: `There is already a sensor named ${name}. With the same name, this probe becomes its second probe, or replaces its failed `
-      + 'probe. The sensor keeps its place and limits.',
-    fields: [no]});
-  no.focus(); // A second press of Enter must not merge two freezers.
 }

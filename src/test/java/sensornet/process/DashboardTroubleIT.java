@@ -72,7 +72,9 @@ class DashboardTroubleIT {
         phone.awaitText("#alarms li", "^Freezer 2 .Room 2.14. is at -6.0 °C.*Move the boxes");
         phone.awaitText("#notes", "siren.*Freezer 6 .*alarm in");
         screenshots("five-alarms");
-        assertThat(visibleBanner()).containsOnlyOnce("Freezer 1").contains("5 alarms", "Acknowledge all");
+        assertThat(visibleBanner().lines().filter(line -> !line.contains("has been silent"))).as("all but the sentence for screen readers")
+                .filteredOn(line -> line.contains("Freezer 1")).hasSize(1);
+        assertThat(visibleBanner()).contains("4 out of range · 1 silent", "Acknowledge all");
         assertThat(((Number) phone.evaluate("document.getElementById('health').offsetHeight")).intValue()).isLessThan(PHONE_HEIGHT / 2);
         assertEquals(true, phone.evaluate("[...document.querySelectorAll('#health, #alarms, #notes')]"
                 + ".every(part => part.scrollHeight <= part.clientHeight)"));
@@ -89,6 +91,8 @@ class DashboardTroubleIT {
         lab.unplug(BROKEN);
         phone.press("#probes", "Replace");
         phone.awaitText("dialog", "No unused probe is connected");
+        phone.press("dialog", "Show how to wire a probe");
+        phone.await("the steps are in sight", "document.querySelector('dialog').innerText.includes('4.7 kΩ')");
         phone.press("dialog", "Close");
 
         lab.plug(SPARE, "lab2", -22);

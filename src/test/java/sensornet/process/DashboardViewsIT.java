@@ -41,7 +41,7 @@ class DashboardViewsIT {
     void pastAlarmListShowsTenRowsUntilExpandedAndTappingARowOpensItsChart() throws IOException {
         feedFreezers(12, -9);
         browser.view("Alarms");
-        browser.awaitText("#head", "^12 alarms");
+        browser.awaitText("#head", "^12 out of range$");
         feedFreezers(12, -20);
         browser.awaitText("#past-count", "^12 not acknowledged$");
         browser.awaitText("#past tr:nth-child(10):last-child", "^f.* s-9.0 °CAcknowledge$");
@@ -81,6 +81,26 @@ class DashboardViewsIT {
         browser.awaitText("#acknowledge-all:not([hidden])", "Acknowledge all");
         acknowledge("#acknowledge-all");
         awaitFocusIn("#head");
+    }
+
+    @Test
+    void sensorPageShowsTheMinimumMeanAndMaximumOfItsPeriodExceptForDoorsAndCounters() throws IOException {
+        Instant now = Instant.now();
+        host.feed(List.of("DATA|hall|" + now.minusSeconds(7200) + "|40|||door_open=0|rain_mm=1",
+                "DATA|hall|" + now.minusSeconds(1800) + "|10|||door_open=1|rain_mm=2",
+                "DATA|hall|" + now.minusMillis(1002) + "|20|||door_open=0|rain_mm=3",
+                "DATA|hall|" + now.minusMillis(1001) + "|30|||door_open=0|rain_mm=3"));
+        browser.press("[data-sensor=hall]", "hall");
+        browser.press("#ranges", "24 h");
+        browser.awaitText("[data-quantity=temperature_c] .stats", "^Minimum10.0 °CMean25.0 °CMaximum40.0 °C$");
+        browser.press("#ranges", "1 h");
+        browser.awaitText("[data-quantity=temperature_c] .stats", "^Minimum10.0 °CMean20.0 °CMaximum30.0 °C$");
+        browser.awaitText("[data-kind=onOff] .stats", "^$");
+        browser.awaitText("[data-kind=counter] .stats", "^$");
+        browser.press("#degrees", "°F");
+        browser.awaitText("[data-quantity=temperature_c] .stats", "^Minimum50.0 °FMean68.0 °FMaximum86.0 °F$");
+        browser.view("Charts");
+        browser.await("only a sensor's page has figures", "!document.querySelector('.stats div')");
     }
 
     @Test

@@ -163,7 +163,7 @@ class DefrostIT {
             change(peer, "alarm", "snooze", "f4", "2h");
             peer.feed(List.of(reading("f4", -9)));
             browser.open(page + "#view=list");
-            browser.awaitText("#health", "^\\s*2 alarms.\\s*Freezer 1.*Freezer 4");
+            browser.awaitText("#health", "^\\s*2 out of range\\s*Freezer 1.*Freezer 4");
             browser.awaitText("#alarms .ringing > .instruction", "Move the boxes");
             browser.awaitText("#notes", "^$");
             look(browser, "list");

@@ -53,6 +53,39 @@ class ProbeSlipsIT {
     }
 
     @Test
+    void firstProbeIsWelcomedAndItsBenchReadingsStayBehindAfterRemove() throws IOException {
+        try (Browser phone = new Browser(390, 844)) {
+            PeerProcess a = lab.start("a", "none");
+            open(phone, a);
+            phone.awaitText("#first-step", "^Add your first sensor");
+            phone.await("the dashboard is shown", "!document.body.matches('.loading')");
+            screenshot(phone, "welcome-empty");
+            lab.plug(NEW, "a", 22);
+            phone.awaitText("#first-step", "^Press Add");
+            screenshot(phone, "welcome");
+            assertThat((String) phone.evaluate("document.body.innerText")).contains("Welcome")
+                    .doesNotContain("peer setup", "within limits", "Daily check");
+
+            phone.press("#offers", "Add");
+            phone.awaitText("dialog", "Now 22.0 °C");
+            phone.press("dialog", "Cancel");
+            phone.press(".tile", "Remove");
+            phone.awaitText("#offers", "New probe");
+            lab.setTemperature(NEW, -22);
+            lab.run(a, "alarm", "test");
+            typeNewProbeAsFreezer(phone);
+            phone.awaitText("#tiles", "^AtticFreezer");
+            assertThat((String) phone.evaluate("document.body.innerText")).contains("Daily check").doesNotContain("Welcome");
+            assertThat(HttpIT.get(a, "/query?points=1&sensor=a-" + NEW + "-2")).contains("\"max\":-22");
+
+            phone.view("Logbook");
+            phone.awaitText("#story", "Probe 1a02 on a is called Freezer · dashboard.*\\dTest message · ");
+            assertEquals("127.0.0.1", phone.evaluate("document.querySelector('#story [title]').title"));
+            screenshot(phone, "logbook");
+        }
+    }
+
+    @Test
     void nameInUseMergesOnlyAfterAYesAndLeavesThePlaceAndLimitAlone() throws IOException {
         try (Browser phone = new Browser(390, 844)) {
             PeerProcess a = startWithFreezer("none");

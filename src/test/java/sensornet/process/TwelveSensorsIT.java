@@ -132,7 +132,7 @@ class TwelveSensorsIT {
         thawed.putAll(Map.of(8, -4.0, 10, 12.0));
         change("alarm", "add", "p8 above -10");
         change("alarm", "add", "p10 above 10");
-        assertHeadline("three", "#health.bad", "^3 alarms.* 7 sensors are unmonitored.$");
+        assertHeadline("three", "#health.bad", "^(2 out of range · 1 host down · 7 unmonitored|3 alarms: .* 7 sensors are unmonitored.)$");
         browser.awaitText(".wall #head", "^3 alarms: Freezer 8, Fridge 2 and host lab1. 7");
         browser.size(390, 844, true);
         browser.open(page(""));

@@ -1,0 +1,75 @@
+import './browser.js';
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {calmSentence, headline, quietOnes, quietSentence} from '../../main/resources/page/banner/headline.js';
+import {placed} from '../../main/resources/page/alarms/sentence.js';
+import {board} from '../../main/resources/page/model/board.js';
+import {settle} from '../../main/resources/page/common/state.js';
+import {learnQuantities} from '../../main/resources/page/common/units.js';
+import {learn} from '../../main/resources/page/model/sensors.js';
+
+function calm(within, unwatched) {
+  Object.assign(board, {within_limits: within, unwatched, silence_limits: {a: 60, b: 60, c: 60, d: 60}, names: {a: 'Twins', b: 'Twins'}});
+  return calmSentence();
+}
+
+test('the sentence on top says "all" only of all, and counts two probes of one sensor once', () => {
+  assert.equal(calm(3, []), 'All 3 sensors are within their limits.');
+  assert.equal(calm(3, ['e']), 'All 3 monitored sensors are within their limits. 1 has no limit.');
+  assert.equal(calm(2, []), 'No alarm: 2 of 3 sensors are within limits.');
+});
+
+test('a sentence of the peer gets the place', async () => {
+  await learn([{id: 'a', ids: ['a'], name: 'Freezer 1', place: 'Hall'}], []);
+  assert.equal(placed('Freezer 1 has not changed', {sensor: 'a'}), 'Freezer 1 (Hall) has not changed');
+  assert.equal(placed('No humidity from Freezer 1.', {sensor: 'a'}), 'No humidity from Freezer 1 (Hall).');
+  assert.equal(placed('pi2 is missing', {}), 'pi2 is missing');
+});
+
+test('the sentence on top names the place of a silent sensor, with or without an alarm', async () => {
+  await learn([{id: 'a', ids: ['a'], name: 'Freezer 1', place: 'Hall'}], []);
+  const silent = {sensor: 'a', since: '2020-01-01T00:00:00Z'};
+  Object.assign(board, {quiet: [silent], quiet_count: 1});
+  assert.match(quietSentence(quietOnes()), /^Freezer 1 \(Hall\) has been silent since/);
+  board.alarms = [{...silent, kind: 'quiet', state: 'raised'}];
+  assert.match(headline().head, /^Alarm: Freezer 1 \(Hall\) has been silent since/);
+});
+
+const since = '2020-01-01T00:00:00Z';
+const alarm = (kind, subject, more) => ({alarm: JSON.stringify([kind, subject, more]), kind, text: '', since, ...subject, ...more});
+const hostDown = alarm('host', {host: 'pi'}, {text: 'Host pi is missing. That leaves 2 sensors unwatched: x, y'});
+
+function headOf(...alarms) {
+  board.alarms = alarms;
+  return headline().head;
+}
+
+test('the headline counts every kind of alarm, and the unmonitored sensors', async () => {
+  await learn([], []);
+  learnQuantities({battery: {battery: true}});
+  board.rules = [{rule: 'dry', quantity: 'humidity_pct'}];
+  assert.equal(headOf(hostDown, alarm('quiet', {sensor: 'c'}), alarm('limit', {sensor: 'a'}), alarm('limit', {sensor: 'b'})),
+    '2 out of range · 1 silent · 1 host down · 2 unmonitored');
+  assert.equal(headOf(alarm('silent', {sensor: 'a'}, {rule: 'dry'}), alarm('unchanged', {sensor: 'b'}), alarm('silent', {host: 'p1'}),
+    alarm('missing', {host: 'p2'}), alarm('quorum'), alarm('limit', {sensor: 'c'}, {quantity: 'battery'}), alarm('disk', {host: 'p1'}),
+    alarm('of a later release', {sensor: 'd'})),
+  '1 missing a value · 1 not changing · 2 hosts down · 1 recording failure · 1 low battery · 1 disk problem · 1 other alarm');
+});
+
+test('a sensor or host counts once, and a lost probe of a pair is not a silent sensor', async () => {
+  const probes = [{id: 'top', role: 'living'}, {id: 'low', role: 'silent'}];
+  await learn([{id: 'top', ids: ['top', 'low'], name: 'Pair', probes}], []);
+  assert.equal(headOf(alarm('limit', {sensor: 'top'}), alarm('limit', {sensor: 'low'}, {rule: 'second'})), '1 out of range');
+  assert.equal(headOf(alarm('quiet', {sensor: 'a'}), alarm('limit', {sensor: 'a'})), '1 out of range');
+  assert.equal(headOf(alarm('host', {host: 'pi'}), alarm('silent', {host: 'pi'})), '1 host down');
+  assert.equal(headOf(alarm('quiet', {sensor: 'low'}), alarm('limit', {sensor: 'top'})), '1 out of range · 1 probe lost');
+});
+
+test('a view without rows names the subjects, and screen readers always get a sentence', async () => {
+  await learn([], []);
+  board.alarms = [alarm('quiet', {sensor: 'a'}), hostDown];
+  assert.equal(headline().subjects, undefined);
+  assert.equal(headline().key, '2 alarms: a and host pi. 2 sensors are unmonitored. One sensor is silent.');
+  settle({view: 'charts'});
+  assert.equal(headline().subjects, '2 alarms: a and host pi.');
+});
