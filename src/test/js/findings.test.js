@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {banner, causeOf, withSharedFailures} from '../../main/resources/page/banner/findings.js';
+import {banner, causeOf, linesBelowHeadline} from '../../main/resources/page/banner/findings.js';
 
 const finding = (severity, kind = 'new_kind', remedy = 'look') => ({kind, severity, subject: 'fz', text: 'fz is odd', remedy});
 
@@ -65,11 +65,13 @@ test('each finding that means that no phone would ring stays open below a worse 
   }
 });
 
-test('channels that fail without a finding of their own get a line below the one that the finding names', () => {
+test('channels that fail without a finding of their own share the row of the one that the finding names', () => {
   const findings = [{...finding('trouble', 'channel_failing'), subject: 'hook'},
     {...finding('advice', 'channel_checking'), subject: 'ping'}];
   const channels = [...['hook', 'ping', 'ntfy', 'Anna'].map(name => ({name, problem: 'no answer'})), {name: 'siren', problem: null}];
   const causes = [causeOf(findings[0]), causeOf(finding('trouble'))];
-  assert.deepEqual(withSharedFailures(causes, findings, channels).map(cause => cause.channel), ['hook', 'ntfy and Anna', undefined]);
-  assert.deepEqual(withSharedFailures(causes, findings, channels.slice(0, 2)), causes);
+  const rows = some => linesBelowHeadline(some, findings, channels).map(({channel, head}) => [channel, head]);
+  assert.deepEqual(rows(causes), [['hook, ntfy and Anna', 'failing'], [undefined, 'fz is odd.']], 'the headline has the sentence');
+  assert.deepEqual(rows(causes.reverse()), [['hook, ntfy and Anna', 'Fz is odd.']]);
+  assert.deepEqual(rows([]), []);
 });

@@ -51,9 +51,9 @@ test('the headline counts every kind of alarm, and the unmonitored sensors', asy
   assert.equal(headOf(hostDown, alarm('quiet', {sensor: 'c'}), alarm('limit', {sensor: 'a'}), alarm('limit', {sensor: 'b'})),
     '2 out of range · 1 silent · 1 host down · 2 unmonitored');
   assert.equal(headOf(alarm('silent', {sensor: 'a'}, {rule: 'dry'}), alarm('unchanged', {sensor: 'b'}), alarm('silent', {host: 'p1'}),
-    alarm('missing', {host: 'p2'}), alarm('quorum'), alarm('limit', {sensor: 'c'}, {quantity: 'battery'}), alarm('disk', {host: 'p1'}),
-    alarm('of a later release', {sensor: 'd'})),
-  '1 missing a value · 1 not changing · 2 hosts down · 1 recording failure · 1 low battery · 1 disk problem · 1 other alarm');
+    alarm('missing', {host: 'p2'}), alarm('quorum'), alarm('idle'), alarm('limit', {sensor: 'c'}, {quantity: 'battery'}),
+    alarm('disk', {host: 'p1'}), alarm('of a later release', {sensor: 'd'})),
+  '1 missing a value · 1 not changing · 2 hosts down · 2 recording failures · 1 low battery · 1 disk problem · 1 other alarm');
 });
 
 test('a sensor or host counts once, and a lost probe of a pair is not a silent sensor', async () => {

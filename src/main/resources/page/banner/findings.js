@@ -67,19 +67,17 @@ export function causeOf(finding) {
 }
 
 /**
- * Adds a line for the failing channels that have no finding of their own. The peer reports all unreachable servers in one finding, which
- * names only the first channel.
+ * Returns the lines below the headline, with a row for each failing channel. The peer reports all unreachable servers in one finding, which
+ * names only the first channel, so that finding's row gets the other names too.
  *
  * @type {(causes: Cause[], findings: Finding[], channels: Channel[]) => Cause[]}
  */
-export function withSharedFailures(causes, findings, channels) {
+export function linesBelowHeadline([top, ...rest], findings, channels) {
   const reported = findings.filter(one => one.kind.startsWith('channel_')).map(one => one.subject);
   const others = channels.filter(({name, problem}) => problem && !reported.includes(name)).map(one => one.name);
-  const named = findings.find(one => one.kind === 'channel_failing')?.subject;
-  const first = named && causes.find(cause => cause.channel === named);
-  if (!first || !others.length) return causes;
-  const shared = {...first, channel: names(others, MAX_CHANNELS_NAMED), head: 'Sending fails too.'};
-  return causes.flatMap(cause => cause === first ? [first, shared] : [cause]);
+  const first = findings.find(one => one.kind === 'channel_failing')?.subject;
+  const lines = top?.kinds.includes('channel_failing') ? [{...top, head: 'failing'}, ...rest] : rest;
+  return lines.map(line => first && line.channel === first ? {...line, channel: names([first, ...others], MAX_CHANNELS_NAMED)} : line);
 }
 
 /**

@@ -7,7 +7,7 @@ import {maintenanceLines, snoozeFindings} from '../alarms/defrost.js';
 import {names} from '../common/dom.js';
 import {explainsAnAlarm, learnFindings} from './explanations.js';
 import {learnDoubts} from '../alarms/fields.js';
-import {banner, causeOf, withSharedFailures} from './findings.js';
+import {banner, causeOf, linesBelowHeadline} from './findings.js';
 import {calmSentence, headline, quietOnes, quietSentence} from './headline.js';
 import {readingsUpTo} from '../hosts/hosts.js';
 import {limitsOf} from '../model/probes.js';
@@ -49,7 +49,7 @@ export function health(s, hosts) {
     : group.isCalm ? {...withoutProblems(group), text: facts} : {key: group.head, ...group};
   const clocks = hosts.flatMap(clockNotes); // nobody can unfold them on a wall
   return {...shown, ...top, maintenance: maintenanceLines(),
-    notes: isWall ? [...notes, ...clocks] : withSharedFailures(notes, findings, board.channels), more: isWall ? shown.more : [...shown.more, ...clocks]};
+    notes: isWall ? [...notes, ...clocks] : linesBelowHeadline(shown.causes, findings, board.channels), more: isWall ? shown.more : [...shown.more, ...clocks]};
 }
 
 function withoutProblems(group) {

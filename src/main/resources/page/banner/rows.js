@@ -21,12 +21,12 @@ import {fitRows, toggleAllRows} from './fit.js';
 import {listsAll} from './headline.js';
 import {kindOf} from './kinds.js';
 
-const CROWD = 4;
+const CROWD_ON_PHONE = 4, CROWD_ON_DESKTOP = 8;
 /** @type {(keyof import('./columns.js').Columns)[]} */
 const COLUMNS = ['name', 'place', 'value', 'limit', 'prose'];
 
-/** Returns whether so many alarms need a phone's screen that the banner folds some of its other lines. */
-export const isCrowded = () => board.alarms.length >= CROWD && listsAll() && isPhone();
+/** Returns whether so many alarms need the room that the banner folds some of its other lines. */
+export const isCrowded = () => listsAll() && board.alarms.length >= (isPhone() ? CROWD_ON_PHONE : CROWD_ON_DESKTOP);
 
 /** @type {(alarm: Alarm) => boolean} */
 const isListed = alarm => view.sensor ? canonical(alarm.sensor) === canonical(view.sensor) : listsAll();

@@ -149,8 +149,8 @@ async function load(sensors, quantities) {
   }
   found.limits = (board.rules.length ? (await ask('alarms/limits', {sensor: sensors})).limits : []).flatMap(limit => ['low', 'high']
     .filter(side => limit[side] !== null).map(side => ({...limit, isHigh: side === 'high', value: converted(limit.quantity, limit[side])})));
-  const gauges = quantities.filter(name => byKind(name, sensors.map(id => ({id})), found).some(chart => chart.kind === 'lines'));
-  found.stats = await loadStats(state.sensor, state.sensor ? gauges : [], found);
+  const hasLines = name => byKind(name, sensors.map(id => ({id})), found).some(chart => chart.kind === 'lines');
+  found.stats = state.sensor ? await loadStats(state.sensor, quantities.filter(hasLines), found) : new Map();
   found.listed = state.sensor ? [...await allNotes(sensors[0]), ...found.notes] : found.notes;
   found.calibrations = await calibrationMarks(sensors, found);
   found.alarms = [...past.filter(alarm => alarm.until), ...board.alarms]

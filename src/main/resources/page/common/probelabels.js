@@ -7,7 +7,7 @@ import {capital} from './units.js';
 const SERIAL = /\b[0-9a-f]{2}-[0-9a-f]{12}\b/;
 /** Matches an id with a serial number, the words before it that the label makes redundant, and a host after it. */
 const MENTION = new RegExp(`(?:a probe, whose id is |[Pp]robe |[Ss]ensor )?((?:[\\w.-]+-)?${SERIAL.source}[\\w-]*)( on )?`, 'g');
-/** A serial number has twelve digits after its family code, which is shown whole or not at all. */
+/** A serial number is a family code and twelve digits. If two differ only in their family codes, they are shown in full. */
 const MIN_DIGITS = 4, MAX_DIGITS = 12;
 const COMMAND = /\bpeer [a-z]|$/;
 /** @type {Record<'probes' | 'sensors', Located[]>} What /probes and /sensors have listed. The first knows best where a probe is. */

@@ -145,7 +145,7 @@ function stateOf(status, host) {
   return {level: 'good', state: role};
 }
 
-/** @type {(status: Status) => Map<string, string>} Returns when each host was last stopped cleanly. It may be running again. */
+/** @type {(status: Status) => Map<string, string>} Returns when each host was last stopped cleanly, even if it has restarted. */
 export const stoppedHosts = status => new Map(status.timeline.flatMap(({at, left = []}) => left.map(id => [id, at])));
 
 /** @type {(status: Status, hosts: Host[]) => Row[]} */

@@ -11,6 +11,6 @@ export function showWelcome(isShown) {
 /** @param {boolean} hasOffers whether a wired probe's tile has an Add button */
 export function showFirstStep(hasOffers) {
   say($('first-step'), hasOffers ? 'Press Add on a probe below, and give it a name and a limit.'
-    : 'Add your first sensor. Its tile appears here with its first reading.');
+    : 'Add a sensor. Its tile appears here with its first reading.');
   $('add-sensor').classList.toggle('main', !$('welcome').hidden && !hasOffers);
 }

@@ -67,18 +67,48 @@ class BannerIT {
         command("alarm", "ack", "f1");
         inspect(7, "^5 out of range · 1 silent · 1 host down$");
         assertEquals(7L, browser.evaluate(SHOWN_ROWS + ".length"));
-        browser.awaitText("#alarms li:last-child .handled", "^acknowledged$");
+        assertRowsShowKindDurationAndHandling();
 
         thaw(FREEZERS);
         command("alarm", "add", "incubator silent for 10s");
         command("instruct", "Freezer*", "Move the boxes to the spare freezer in room 2.16.");
         String hook = "hook=http://127.0.0.1:" + Peers.freeTcpPort() + "/";
-        PeerProcess lab3 = peers.start("lab3", "--notify", "phone=run:true", "--notify", hook);
+        PeerProcess lab3 = peers.start("lab3", "--notify", "phone=run:true", "--notify", hook, "--notify", "spare" + hook + "b");
         Peers.awaitOneGroup(List.of(lab1, lab3));
         peers.ask(lab1, "alarm", "test");
-        browser.awaitText("#notes .channel", "^hook No host can reach the webhook server");
+        browser.awaitText("#notes .channel", "^hook and sparehook No host can reach the webhook server");
         inspect(12, "^9 out of range · 2 silent · 1 host down$");
         assertShowAllRevealsTheRest();
+    }
+
+    @Test
+    void rowInUseStaysInSightAndAPrintoutHasEverySentence() throws IOException {
+        browser.size(390, 560, true);
+        thaw(FREEZERS);
+        browser.awaitText("#show-all:not([hidden])", "^Show all 8$");
+        browser.media("print");
+        assertEquals((long) FREEZERS, browser.evaluate(SHOWN_ROWS + ".filter(row => row.querySelector('.what').offsetWidth > 100).length"));
+        browser.media("");
+
+        Object shown = browser.evaluate(SHOWN_ROWS + ".length");
+        browser.tap("#alarms summary");
+        browser.evaluate("document.querySelector('#alarms [open] button').focus()");
+        browser.press("#alarms [open]", "Acknowledge");
+        browser.fill("author", "Anna");
+        assertEquals(shown, browser.evaluate("dispatchEvent(new Event('resize')), " + SHOWN_ROWS + ".length"), "an open row moves nothing");
+        browser.press("dialog", "Acknowledge");
+        browser.await("the focus is on the last row", "document.activeElement.matches('#alarms li:last-child [open] > summary')");
+        assertEquals(true, browser.evaluate("document.activeElement.click(), dispatchEvent(new Event('resize')),"
+                + " document.querySelector('#alarms li:last-child').checkVisibility()"));
+    }
+
+    private void assertRowsShowKindDurationAndHandling() {
+        browser.awaitText("#alarms li:last-child .handled", "^acknowledged$");
+        browser.awaitText("[data-icon=silent] .duration", "^([1-9]\\d s|\\d min)$");
+        assertEquals("warning,silent,host", browser.evaluate(
+                "[...new Set([...document.querySelectorAll('#alarms [aria-hidden]')].map(cells => cells.dataset.icon))].join()"));
+        command("alarm", "snooze", "f2", "1h");
+        browser.awaitText("#alarms [data-icon=snooze]", "^snoozed$");
     }
 
     private void assertShowAllRevealsTheRest() throws IOException {

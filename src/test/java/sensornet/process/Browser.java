@@ -218,6 +218,11 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
                 + (dark ? "dark" : "light") + "\"}]}");
     }
 
+    /** @param type "print", or "" for the screen */
+    void media(String type) {
+        send("Emulation.setEmulatedMedia", "{\"media\":\"" + type + "\"}");
+    }
+
     /** Moves the mouse to a point of the window; with {@code toX} other than {@code x}, drags it there. */
     void mouse(double x, double y, double toX) {
         mouse("mouseMoved", x, y, 0);

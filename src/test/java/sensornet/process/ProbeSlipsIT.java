@@ -57,7 +57,7 @@ class ProbeSlipsIT {
         try (Browser phone = new Browser(390, 844)) {
             PeerProcess a = lab.start("a", "none");
             open(phone, a);
-            phone.awaitText("#first-step", "^Add your first sensor");
+            phone.awaitText("#first-step", "^Add a sensor");
             phone.await("the dashboard is shown", "!document.body.matches('.loading')");
             screenshot(phone, "welcome-empty");
             lab.plug(NEW, "a", 22);
@@ -115,6 +115,19 @@ class ProbeSlipsIT {
             phone.awaitText("dialog .problem", "did not answer");
             phone.press("dialog", "Yes");
             phone.awaitText("#tiles", "^AtticFreezer.*Limit ≤ -10 °C.*2 probes");
+        }
+    }
+
+    @Test
+    void newProbeTakesTheSpellingOfAPlaceInUse() throws IOException {
+        try (Browser phone = new Browser(390, 844)) {
+            PeerProcess a = startWithFreezer("none");
+            lab.run(a, "name", "Freezer", "Fridge");
+            lab.run(a, "place", "Fridge", "ATTIC");
+            lab.plug(NEW, "a", -22);
+            open(phone, a);
+            typeNewProbeAsFreezer(phone);
+            WiredLab.await(a, "/sensors?match=Freezer", "'place':'ATTIC'");
         }
     }
 

@@ -87,6 +87,18 @@ class RenameIT {
     }
 
     @Test
+    void pairThatJoinsAnotherSensorGetsNoUndoWhichWouldRenameAllThree() throws IOException {
+        host.feed(List.of("DATA|p3|" + Instant.now() + "|-22||"));
+        WiredLab.await(host, "/sensors", "'p3'");
+        command("name", "p3", "Freezer 2");
+        phone.awaitText("#tiles", "Freezer 2.*2 probes");
+        rename("p2", "Freezer 1");
+        phone.press("dialog", "Yes");
+        phone.awaitText("#done", "merged");
+        assertEquals(null, phone.evaluate("document.querySelector('#done .undo')?.textContent"));
+    }
+
+    @Test
     void placeTakesTheSpellingOfAnotherSensorButItsOnlySensorCanCorrectIt() {
         place("p2", "CELLAR");
         phone.awaitText("#tiles", "CELLARFreezer 2");

@@ -126,6 +126,7 @@ class WiredProbesPageIT {
         WiredLab.awaitReplaceable(lab1, OLD);
         open(phone, lab2);
         phone.awaitText("#offers", "Replace");
+        phone.awaitText("#remedy", "^Check the probe’s cable for a break or a short.$");
         phone.await("the dashboard is shown", "!document.body.matches('.loading')");
         screenshot(phone, "offer");
         phone.press("#offers", "Replace");
