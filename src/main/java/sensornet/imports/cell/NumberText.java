@@ -91,6 +91,9 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
         }
         boolean negative = MINUS_SIGNS.indexOf(first) >= 0;
         int from = negative || first == '+' ? 1 : 0;
+        while (from > 0 && from < cell.length() && Character.isSpaceChar(cell.charAt(from))) { // Some loggers pad: "- 20.50".
+            from++;
+        }
         int end = from;
         while (isDigit(cell, end) || isMark(cell, from, end)) {
             end++;

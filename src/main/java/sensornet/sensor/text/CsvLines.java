@@ -279,7 +279,7 @@ final class CsvLines {
     private static String[] cells(String line, char separator) {
         String[] cells = line.indexOf('"') < 0 ? line.split(String.valueOf(separator), -1) : quoted(line, separator);
         for (int i = 0; i < cells.length; i++) {
-            cells[i] = Quantities.withMinus(cells[i].strip());
+            cells[i] = Quantities.withPlainSign(cells[i].strip());
             cells[i] = ENGLISH.matcher(cells[i]).matches() ? cells[i].replace(",", "") : cells[i];
         }
         return cells;

@@ -41,6 +41,7 @@ final class Quantities {
     private static final Pattern QUOTED = Pattern.compile("[-+]?(?:0|[1-9]\\d{0,8})(?:\\.\\d{1,12})?");
     /** A number, and perhaps its unit, such as {@code 21.5 °C}. A comma before three digits may be one between thousands. */
     private static final Pattern WITH_UNIT = Pattern.compile("([-+]?\\d{1,9}(?:\\.\\d{1,12}|,\\d{1,2})?) ?([^\\d\\s.,].{0,9})?");
+    private static final Pattern PADDED_SIGN = Pattern.compile("^([-+])\\h+(?=\\.?\\d)");
     private static final Pattern SETTINGS = Pattern.compile("(?i)display|setting");
     private static final Pattern LINK = Pattern.compile("(?i)linkquality|lqi");
     static final Set<String> NO_NUMBERS = Set.of("null", "nan", "-nan", "none", "unavailable", "unknown", "n/a", "na", "-", "--");
@@ -226,15 +227,20 @@ final class Quantities {
 
     /** The value, with the zero in front of the point that some programs leave out, and the minus that a keyboard has. */
     private static String digits(NamedField field) {
-        String text = withMinus(field.text());
+        String text = withPlainSign(field.text());
         int point = text.indexOf('.');
         boolean lacksZero = point == 0 || point == 1 && (text.charAt(0) == '-' || text.charAt(0) == '+');
         return lacksZero ? text.substring(0, point) + '0' + text.substring(point) : text;
     }
 
-    /** Some languages, such as Swedish, have a longer minus, and spreadsheets and browsers write it. */
-    static String withMinus(String text) {
-        return text.startsWith("\u2212") ? '-' + text.substring(1) : text;
+    /**
+     * Normalises a number's sign. Spreadsheets and browsers write a longer minus in some languages, such as Swedish, and some loggers pad
+     * a number after its sign.
+     */
+    static String withPlainSign(String text) {
+        String plain = text.startsWith("\u2212") ? '-' + text.substring(1) : text;
+        boolean mayBePadded = plain.length() > 2 && Character.isSpaceChar(plain.charAt(1)); // Spares most values the pattern.
+        return mayBePadded ? PADDED_SIGN.matcher(plain).replaceFirst("$1") : plain;
     }
 
     /** The number of a further quantity, or null. */

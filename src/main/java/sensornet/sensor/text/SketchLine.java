@@ -19,6 +19,8 @@ final class SketchLine {
     /** The field name, for use in {@code map} options, of a line's first unlabelled number. The next are {@code value2} and so on. */
     static final String VALUE = "value";
 
+    /** A sign with spaces before the digits. In "Temperature:- 21.5", the dash may be punctuation, so that line is rejected. */
+    private static final String PADDED_SIGN = "(?:(?<!:)[-+\u2212] ++(?=[.\\d]))?";
     private static final String NUMBER = "[-+\u2212]?(?:\\d++(?:\\.\\d++|,\\d{1,2}+(?![\\d.]))?|\\.\\d++)(?:[eE][-+]?\\d++)?";
     private static final String DEGREES = "(?:[\u00b0\u00ba*'\ufffd]|\u00c2\u00b0|(?i:deg(?:rees?)?))";
     private static final String CELSIUS = "(?:" + DEGREES + " ?)?(?i:celsius|c)|\u2103";
@@ -29,7 +31,7 @@ final class SketchLine {
             + "|[cmk]?m|k?g|m?s)(?![\\p{L}\\d/]| *[:=])";
     private static final String LAST_WORD = "[\\p{L}%\u00b0][\\p{L}\\d/^%\u00b2\u00b3]{0,11}+(?= *(?:[,;|\\t]|$))";
     private static final String END = "(?:[\\s,;|]++|$)";
-    private static final Pattern PAIR = Pattern.compile("(?<name>\\p{L}[^:=,;|\\t\"{}]{0,59}+)[:=]\\s*+(?:(?<number>" + NUMBER
+    private static final Pattern PAIR = Pattern.compile("(?<name>\\p{L}[^:=,;|\\t\"{}]{0,59}+)[:=]\\s*+(?:(?<number>" + PADDED_SIGN + NUMBER
             + "|(?i:-?nan|-?inf|ovf))(?:(?: *+(?<unit>" + UNIT + ")| ++(?<word>" + LAST_WORD + "))?)"
             // The usual example sketch for DHT sensors prints each temperature twice, as in "19.4°C 66.9°F". Skip the second value.
             + "(?:(?:[ /]++" + NUMBER + " ?(?:" + CELSIUS + "|" + FAHRENHEIT + ")|\\s*+[|~,=]\\s++" + NUMBER + " ?(?:" + FAHRENHEIT + "))"
@@ -128,7 +130,7 @@ final class SketchLine {
     }
 
     private static Field field(String label, String digits, String written) {
-        String number = digits.replace(',', '.');
+        String number = digits.replace(',', '.').replace(" ", "");
         String unit = written == null || !Character.isDigit(number.charAt(number.length() - 1)) ? "" : normalizeUnit(written);
         Matcher sentence = SENTENCE.matcher(label);
         String name = sentence.matches() ? sentence.group(1) : LETTERS.getOrDefault((label + ' ' + unit).toLowerCase(Locale.ROOT), label);

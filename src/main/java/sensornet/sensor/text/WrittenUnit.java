@@ -30,7 +30,7 @@ final class WrittenUnit {
      * @param toName whether the unit belongs into the name. It does not if the user has chosen the name
      */
     static Field moved(Field field, boolean toName) {
-        String text = Quantities.withMinus(field.text());
+        String text = Quantities.withPlainSign(field.text());
         Matcher both = text.isEmpty() || Character.isDigit(text.charAt(text.length() - 1)) && !text.endsWith("m3") ? null : VALUE.matcher(text);
         if (both == null || !both.matches() || !isUnit(both.group(2)) || CODE.matcher(text).matches()) {
             return field;

@@ -24,6 +24,22 @@ class NumberTextTest {
     }
 
     @Test
+    void spacesBetweenTheSignAndTheDigitsAreIgnored() {
+        assertReads("- 20.50", "-20.50", Mark.POINT);
+        assertReads("+  4,5 \u00b0C", "4.5", Mark.COMMA);
+        assertReads("\u2212\u00a0.5", "-0.5", Mark.POINT);
+        assertReads("- 1.013", "-1.013", Mark.POINT_OR_THOUSANDS);
+        assertReads("- 1 013,5", "-1013.5", Mark.COMMA);
+    }
+
+    @Test
+    void paddedSignWithoutANumberIsNoValue() {
+        for (String cell : List.of("- ", "- -", "- -5", "- .", "- \u00b0C", "- 80 freezer")) {
+            assertNull(NumberText.parse(cell), cell);
+        }
+    }
+
+    @Test
     void pointOrCommaIsAmbiguousOnlyWhereItCouldBeAThousandsSeparator() {
         assertReads("1.013", "1.013", Mark.POINT_OR_THOUSANDS);
         assertReads("101,325", "101.325", Mark.COMMA_OR_THOUSANDS);

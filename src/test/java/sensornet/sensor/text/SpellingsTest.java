@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +77,23 @@ class SpellingsTest {
     void aLongMinusIsAMinus() {
         assertEquals("own|-5.5||", taken("{\"temperature\":\"\u22125.5\"}"));
         assertEquals("a|-5.5|||flow_c=-3.5", taken("sensor_id;temperature_c;flow_c\na;\u22125,5;\u22123,5"));
+    }
+
+    /** Loggers that print numbers of a fixed width pad them after the sign. */
+    @Test
+    void spacesBetweenTheSignAndTheDigitsAreIgnored() {
+        assertEquals("a|-20.50|+61|", taken("a,,- 20.50,+  61,"));
+        assertEquals("a|-5.5|||flow_c=-3.5", taken("sensor_id;temperature_c;flow_c\na;-  5,5;\u2212 3,5"));
+        assertEquals("own|-5.5|||battery_v=-3.2", taken("{\"temperature\":\"- 5.5 \u00b0C\",\"battery\":\"- 3.2 V\"}"));
+        assertEquals("a|-0.5||", taken("DATA|a||-  .5||"));
+        assertEquals("own|-2.5|61|", taken("Temperature: -  2.5 C, Humidity: 61 %"));
+        assertEquals("own|-2.5|61|", taken("temp=- 2.5 hum=61"));
+    }
+
+    @Test
+    void dashThatIsNoSignKeepsItsMeaning() {
+        assertEquals("a||61|", taken("a,,- -,61,"));
+        assertEquals(Map.of(), LabelledFields.of("Temperature:- 21.5"));
     }
 
     @Test
