@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import sensornet.json.JsonReader;
 
-/** The two promises of CONTRIBUTING.md. What is expected comes from running each earlier release, not from a copy of its output. */
+/** The two promises of docs/compatibility.md. What is expected comes from running each earlier release, not from a copy of its output. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs broadcast on loopback, for earlier releases")
 class CompatibilityIT {
     private static final List<String> SAME_BYTES = List.of("/healthz", "/readyz", "/readings", "/readings?from=3&limit=2",
@@ -229,8 +229,8 @@ class CompatibilityIT {
     }
 
     @Test
-    void contributingGuideListsTheCommitOfEveryOldRelease() throws IOException {
-        String text = Files.readString(Path.of("CONTRIBUTING.md"));
+    void compatibilityPolicyListsTheCommitOfEveryOldRelease() throws IOException {
+        String text = Files.readString(Path.of("docs/compatibility.md"));
         assertEquals(Stream.of(OldRelease.values()).map(release -> release.commit).collect(Collectors.toSet()),
                 find("(?<=`)[0-9a-f]{7,8}(?=`)", text));
     }

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /**
- * The releases that CONTRIBUTING.md names, from the history of this repository. Each is compiled once into {@code target/old-release} and
- * runs with the libraries of the present jar.
+ * The releases that docs/compatibility.md names, from the history of this repository. Each is compiled once into
+ * {@code target/old-release} and runs with the libraries of the present jar.
  */
 enum OldRelease {
     V0_1_0("47c3624"),

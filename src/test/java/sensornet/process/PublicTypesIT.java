@@ -71,7 +71,7 @@ class PublicTypesIT {
 
     @Test
     void contributingGuideListsExactlyTheTypesIncompatibleWithTheFirstRelease() throws IOException {
-        String section = Files.readString(Path.of("CONTRIBUTING.md")).split("### API incompatibilities with 0.1.0")[1].split("\n#")[0];
+        String section = Files.readString(Path.of("docs/compatibility.md")).split("## API incompatibilities with 0.1.0")[1].split("\n#")[0];
         Set<String> listed = new TreeSet<>();
         Pattern.compile("(?m)^\\| `([a-z.]+)` \\| (.*?) \\|").matcher(section).results().forEach(row -> Pattern.compile("`(.*?)`")
                 .matcher(row.group(2)).results().forEach(type -> listed.add(row.group(1) + '.' + type.group(1))));
@@ -115,7 +115,7 @@ class PublicTypesIT {
         assertEquals(Set.of(), found);
     }
 
-    /** A program of the last release needs the internal types that its API names. CONTRIBUTING.md excepts the two adapters. */
+    /** A program of the last release needs the internal types that its API names. The policy excepts the two adapters. */
     @Test
     void internalTypesExposedByTheReleasedApiStayCompatible() throws IOException {
         Set<String> named = api(JApiClass::getOldClass, LAST).values().stream().flatMap(Set::stream).collect(Collectors.toSet());
