@@ -11,6 +11,8 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs seeds of {@link AlarmRun} and {@link HostFaultRun}. {@code -Dalarm.first=N -Dalarm.seeds=M} chooses other seeds. */
 @Tag("long")
@@ -35,6 +37,13 @@ class AlarmPromisesTest {
             run.run();
             return run.lab.seen;
         });
+    }
+
+    /** In the first seed, the running host's only probe is broken. In the second, that host's disk is replaced afterwards. */
+    @ParameterizedTest
+    @ValueSource(longs = {1_500_177, 1_500_217})
+    void outageMessageMayOverlookAHostThatLeftNoReadings(long seed) {
+        new HostFaultRun(seed).run();
     }
 
     /** Reports every seed that fails. The default seeds must also reach all those cases. */

@@ -108,7 +108,7 @@ final class Lab {
     void eraseDisk(String name) {
         note("== " + name + " gets an empty disk");
         g.crashLosingData(name);
-        judge.lostDisk(id(name));
+        judge.lostDisk(id(name), now());
     }
 
     void connect(String name, boolean hasNetwork) {

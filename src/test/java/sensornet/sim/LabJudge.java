@@ -173,7 +173,8 @@ final class LabJudge {
         return clockLags.stream().filter(lag -> lag.at() >= time).mapToLong(ClockLag::lagMs).max().orElse(0);
     }
 
-    void lostDisk(String host) {
+    void lostDisk(String host, long now) {
+        outages.lostDisk(host, now);
         inboxes.values().forEach(ofChannel -> ofChannel.values().forEach(inbox -> inbox.informedHosts.remove(host)));
     }
 

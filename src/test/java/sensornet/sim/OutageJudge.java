@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -40,6 +42,7 @@ final class OutageJudge {
     private final long wallAtZero;
     private final BiConsumer<String, Boolean> check;
     private final List<Unreported> unreported = new ArrayList<>();
+    private final Map<String, Long> diskLostAt = new HashMap<>();
     private long lastRunning;
 
     OutageJudge(LabWorld world, List<String> channels, long wallAtZero, BiConsumer<String, Boolean> check) {
@@ -71,14 +74,33 @@ final class OutageJudge {
                 && world.wasEver(0, now, moment -> moment.canReach(author, host));
         boolean hasMeasured = world.now().hostsWith(Fact.INSTALLED).stream().filter(isClaimedOff)
                 .anyMatch(host -> hasStoredReading(host, claim.from() + SLACK_MS, claim.to() - SECOND));
-        boolean wereAllOff = world.wasEver(claim.from(), claim.to() + MINUTE,
-                moment -> moment.hostsWith(Fact.RUNNING).stream().noneMatch(isClaimedOff));
+        boolean wereAllOff = LongStream.iterate(claim.from(), ms -> ms <= claim.to() + MINUTE, ms -> ms + SECOND)
+                .anyMatch(ms -> world.at(ms).hostsWith(Fact.RUNNING).stream().filter(isClaimedOff)
+                        .allMatch(host -> leftNoTrace(host, ms, now)));
         return wereAllOff && !hasMeasured;
+    }
+
+    /**
+     * Returns whether the host has no evidence that it was running at that time. These are the two limitations that docs/guarantees.md
+     * states: its only probe was broken and it has restarted since, or its disk has been replaced since.
+     */
+    private boolean leftNoTrace(String host, long at, long now) {
+        return hasLostDiskSince(host, at)
+                || (world.at(at).is(host, Fact.PROBE_BROKEN) && world.wasEver(at, now, moment -> !moment.is(host, Fact.RUNNING)));
+    }
+
+    private boolean hasLostDiskSince(String host, long time) {
+        return diskLostAt.getOrDefault(host, Long.MIN_VALUE) > time;
+    }
+
+    void lostDisk(String host, long now) {
+        diskLostAt.put(host, now);
     }
 
     /** A reading with the timestamp of a stopped clock does not count, because it seems to precede the outage. */
     private boolean hasStoredReading(String host, long from, long to) {
         return LongStream.iterate(from, ms -> ms <= to, ms -> ms + SECOND).filter(ms -> !world.at(ms).is(host, Fact.CLOCK_BEHIND))
+                .filter(ms -> !hasLostDiskSince(host, ms))
                 .anyMatch(ms -> world.at(ms).measures(host) && world.at(ms + UNSYNCED_MS).is(host, Fact.RUNNING));
     }
 
