@@ -144,7 +144,7 @@
       <!-- Parses HTTP responses. -->
       <groupId>org.apache.httpcomponents.core5</groupId>
       <artifactId>httpcore5</artifactId>
-      <version>5.4.4</version>
+      <version>5.5.1</version>
     </dependency>
     <!-- For bridges, which are only in peer-bridges.jar. The scope provided keeps them out of peer.jar and its bill of materials;
          the shade plugin below names what goes into the other jar. -->
