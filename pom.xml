@@ -41,6 +41,8 @@
          It also turns off parallel streams, with which CycloneDX hands each small block of a jar to other threads.
          Loading classes is much of a short test's time, and what javac has just written needs no verifying. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
+    <!-- The tests choose a garbage collector for their JVMs, and Java refuses to start if one of these variables chooses another. -->
+    <test.hiddenVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.hiddenVariables>
     <quick.processTests>${project.basedir}/config/quick-process-tests.txt</quick.processTests>
     <test.forks>3</test.forks>
     <bridges.scope>provided</bridges.scope>
@@ -409,6 +411,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
+          <excludedEnvironmentVariables>${test.hiddenVariables}</excludedEnvironmentVariables>
           <systemPropertyVariables>
             <!-- The tests write hundreds of keystores, whose passwords need not resist guessing. -->
             <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
@@ -761,6 +764,7 @@
           <execution><phase>${processTests.phase}</phase><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
         </executions>
         <configuration>
+          <excludedEnvironmentVariables>${test.hiddenVariables}</excludedEnvironmentVariables>
           <!-- Process tests mostly wait. Each has a broadcast port and directories of its own. -->
           <forkCount>${test.forks}</forkCount>
           <!-- The same on every machine. The slowest, WalkIT, then starts early, and does not run alone at the end. -->

@@ -1,5 +1,6 @@
 package sensornet.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,6 +37,19 @@ class LauncherFlagsIT {
                 + " JAVA_OPTS='" + options + " -XX:+PrintFlagsFinal -version' scripts/peer " + word + " 2>&1"
                 + " | awk '/ (Tier4InvocationThreshold|TieredStopAtLevel) / { print $4 }' | xargs");
         assertEquals(thresholdAndLevel, said);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "JAVA_OPTS, '', Serial",
+        "JAVA_OPTS, -XX:+UseG1GC, G1",
+        "JAVA_TOOL_OPTIONS, -XX:+UseG1GC, G1",
+        "JDK_JAVA_OPTIONS, -XX:+UseParallelGC, Parallel",
+        "_JAVA_OPTIONS, -XX:+UseG1GC, G1",
+        "JAVA_TOOL_OPTIONS, -XX:+UseCompressedOops -XX:+DisableExplicitGC, Serial"})
+    void collectorIsSerialUnlessAVariableChoosesOne(String variable, String options, String collector) {
+        String said = shell("export " + variable + "='" + options + "'; JAVA_OPTS=\"$JAVA_OPTS -Xlog:gc\" scripts/peer --version 2>&1");
+        assertThat(said).contains("Using " + collector);
     }
 
     @Test
