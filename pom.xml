@@ -37,9 +37,11 @@
     <kafka.version>4.4.0</kafka.version>
     <junit.version>6.1.3</junit.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <!-- Few test JVMs run long enough for the optimising compiler to pay; .mvn/jvm.config does the same for Maven.
-         It also turns off parallel streams, with which CycloneDX hands each small block of a jar to other threads.
-         Loading classes is much of a short test's time, and what javac has just written needs no verifying. -->
+    <!-- Few test JVMs run long enough to gain from the optimising compiler. Loading classes takes much of a short test's time,
+         and what javac has just written needs no verifying.
+         .mvn/jvm.config, which cannot have comments, turns that compiler off for Maven too. It also turns off parallel streams,
+         with which CycloneDX hands each small block of a jar to other threads. It chooses no garbage collector, because that
+         would conflict with one in MAVEN_OPTS or JAVA_TOOL_OPTIONS. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
     <!-- The tests choose a garbage collector for their JVMs, and Java refuses to start if one of these variables chooses another. -->
     <test.hiddenVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.hiddenVariables>
@@ -62,7 +64,7 @@
   </properties>
 
   <dependencyManagement>
-    <!-- What the libraries below bring along, where that is not the newest, or not the same for all of them. -->
+    <!-- Pins the transitive dependencies whose versions would otherwise be outdated, or differ between libraries. -->
     <dependencies>
       <dependency>
         <groupId>org.slf4j</groupId>
@@ -119,7 +121,7 @@
       <version>${prometheus.version}</version>
     </dependency>
     <dependency>
-      <!-- Alarms by mail. -->
+      <!-- Sends alarms, summaries and reports by email. -->
       <groupId>org.eclipse.angus</groupId>
       <artifactId>smtp</artifactId>
       <version>${angus.version}</version>
@@ -137,7 +139,7 @@
       <version>${fastexcel.version}</version>
     </dependency>
     <dependency>
-      <!-- The QR code of a link to the page. -->
+      <!-- Draws the QR codes of dashboard links and ntfy topics. -->
       <groupId>io.nayuki</groupId>
       <artifactId>qrcodegen</artifactId>
       <version>1.8.0</version>
@@ -268,7 +270,7 @@
             </ruleSet>
           </configuration>
         </plugin>
-        <!-- Maven binds these to every build, and would otherwise choose their versions. -->
+        <!-- Maven's lifecycles include these, and the enforcer requires a version for each. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
@@ -374,8 +376,8 @@
             <arg>-Xlint:all,-serial,-processing,-try</arg>
             <!-- Comments are checked wherever they are; none is demanded where a name says it all. -->
             <arg>-Xdoclint:all/private,-missing</arg>
-            <!-- Java links each joined string of the other kind at its first use, with classes that it makes then: that costs a start and a
-                 first election a good part of their time. -->
+            <!-- By default, Java generates classes for each string concatenation at its first use. That would take a good part of the
+                 time of startup and of the first election. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>
@@ -613,7 +615,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The Debian package, in pure Java. First what it contains that is made from other files. -->
+        <!-- Generates the Debian package's changelog, man page and bash completion. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.4</version>
@@ -637,6 +639,7 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- Builds the Debian package, in pure Java. -->
         <groupId>org.vafer</groupId>
         <artifactId>jdeb</artifactId>
         <version>1.15</version>
@@ -770,7 +773,7 @@
           <!-- The same on every machine. The slowest, WalkIT, then starts early, and does not run alone at the end. -->
           <runOrder>reversealphabetical</runOrder>
           <includesFile>${quick.processTests}</includesFile>
-          <!-- The jar, which is the default, has no bridges. -->
+          <!-- By default, the tests would use the jar, which has no bridges. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
         </configuration>
       </plugin>
@@ -778,7 +781,7 @@
   </build>
   <profiles>
     <profile>
-      <!-- Each new JDK brings new warnings, which must not keep a user from building. -->
+      <!-- Warnings fail the build only on JDK 17. Each newer JDK adds warnings, which must not keep a user from building. -->
       <id>warnings-fail</id>
       <activation><jdk>[17,18)</jdk></activation>
       <properties>
@@ -786,7 +789,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn -DskipTests package: also the bills of materials and the Debian package, which the quick tier does without. -->
+      <!-- mvn -DskipTests package: also builds the bills of materials, the sources jar and the Debian package, which the quick tier omits. -->
       <id>release</id>
       <activation><property><name>skipTests</name></property></activation>
       <properties>
@@ -888,7 +891,7 @@
               </execution>
             </executions>
             <configuration>
-              <excludeFilterFile>${project.basedir}/spotbugs-exclude.xml</excludeFilterFile>
+              <excludeFilterFile>${project.basedir}/config/spotbugs-exclude.xml</excludeFilterFile>
               <!-- It ends before the optimising compiler pays. -->
               <jvmArgs>-XX:TieredStopAtLevel=1</jvmArgs>
             </configuration>
@@ -1019,8 +1022,8 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -Pimage package: a container image as a file, made without a container engine. It needs a registry for the image
-           below it, or -Dimage.base=tar://FILE. -->
+      <!-- mvn -Pimage package: a container image as a file, made without a container engine. It needs a registry for the base
+           image, or -Dimage.base=tar://FILE. -->
       <id>image</id>
       <properties>
         <image.base>eclipse-temurin:21-jre</image.base>
@@ -1109,7 +1112,7 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- The same for scripts/mutate.sh. -->
+      <!-- The class path of scripts/mutate.sh. Like the profile bench, this one is never active in a build. -->
       <id>mutate</id>
       <dependencies>
         <dependency>
