@@ -21,6 +21,7 @@ final class Nginx implements AutoCloseable {
                 fastcgi_temp_path fastcgi;
                 scgi_temp_path scgi;
                 uwsgi_temp_path uwsgi;
+                %s
                 server {
                     listen 127.0.0.1:%s;
                     %s
@@ -33,17 +34,30 @@ final class Nginx implements AutoCloseable {
 
     /** Skips the test if nginx is not installed. */
     Nginx(Path directory, String peerAddress) throws IOException {
+        this(directory, "", recipe("location").replace("127.0.0.1:8080", peerAddress));
+    }
+
+    private Nginx(Path directory, String upstream, String location) throws IOException {
         Commands.assumeWorks("nginx", "-v");
         Commands.assumeWorks("openssl", "version");
         Path home = Files.createDirectories(directory.resolve("nginx")).toAbsolutePath();
         String[] login = LOGIN.split(":");
         Path passwords = Files.writeString(home.resolve("passwd"), login[0] + ":" + Commands.output("openssl", "passwd", "-6", login[1]));
-        String recipe = Files.readString(Path.of("docs/reference/operate.md")).split("```nginx")[1].split("```")[0]
-                .replace("/etc/nginx/sensornet.passwd", passwords.toString()).replace("127.0.0.1:8080", peerAddress);
-        Files.writeString(home.resolve("nginx.conf"), CONFIGURATION.formatted(port, recipe));
+        Files.writeString(home.resolve("nginx.conf"),
+                CONFIGURATION.formatted(upstream, port, location.replace("/etc/nginx/sensornet.passwd", passwords.toString())));
         process = new ProcessBuilder("nginx", "-p", home.toString(), "-c", "nginx.conf", "-e", "stderr").redirectErrorStream(true)
                 .redirectOutput(home.resolve("output").toFile()).start();
         Await.until("nginx listens", this::isListening);
+    }
+
+    static Nginx withBackup(Path directory, String peerAddress, String backupAddress) throws IOException {
+        String upstream = recipe("upstream").replace("127.0.0.1:8080", peerAddress).replace("192.168.7.11:8080", backupAddress);
+        return new Nginx(directory, upstream, recipe("location").replace("127.0.0.1:8080", "sensornet"));
+    }
+
+    /** Returns the manual's block of configuration that begins with that directive. */
+    private static String recipe(String directive) throws IOException {
+        return directive + Files.readString(Path.of("docs/reference/operate.md")).split("```nginx\\s+" + directive)[1].split("```")[0];
     }
 
     private boolean isListening() {
