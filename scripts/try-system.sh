@@ -11,7 +11,7 @@
 # shellcheck disable=SC2016 # the guest expands them
 set -euo pipefail
 
-steps=(setup options sandbox restart probe java_update hang power_cut no_network mains backup bluetooth upgrade)
+steps=(setup options sandbox restart probe java_update hang power_cut updates no_network mains backup bluetooth upgrade)
 last_release=3b1cbad2
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 work=$(realpath -m "${GUEST_DIR:-$root/target/guest}")
@@ -208,6 +208,22 @@ step_no_network() {
 # The commands of a page that contain a word, for root.
 recipe() {
     sed -n "s/^sudo \(.*$2.*\)/\1/p" "$root/docs/$1"
+}
+
+# The guest has no package mirror, so no update is installed. The kernel's hook asks for the reboot, as it would after an update.
+step_updates() {
+    local commands
+    commands=$(sed -n '/52reboot/s/sudo //p' "$root/docs/guide/installation.md")
+    check 'the recipe is accepted' guest "$commands"
+    check 'updates run daily' guest 'systemctl is-enabled apt-daily.timer apt-daily-upgrade.timer
+        apt-config dump | grep "Periodic::Unattended-Upgrade \"1\""'
+    check 'no reboot is scheduled without need' guest 'unattended-upgrade; test ! -e /run/systemd/shutdown/scheduled'
+    check 'a new kernel schedules the reboot' guest 'DPKG_MAINTSCRIPT_PACKAGE=linux-image /etc/kernel/postinst.d/unattended-upgrades
+        unattended-upgrade; shutdown --show 2>&1 | grep "Reboot.* 10:00:00"'
+    guest 'shutdown -c; systemd-run --on-active=2 systemctl reboot' >/dev/null
+    check 'it reboots' read -r -t 600 -u 4 _
+    check 'it records again' rows_arrive
+    check 'the peer has left the group cleanly' guest "grep 'has left the network' $log"
 }
 
 step_mains() {
