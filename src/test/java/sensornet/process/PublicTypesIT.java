@@ -70,7 +70,7 @@ class PublicTypesIT {
     }
 
     @Test
-    void contributingGuideListsExactlyTheTypesIncompatibleWithTheFirstRelease() throws IOException {
+    void compatibilityPolicyListsExactlyTheTypesIncompatibleWithTheFirstRelease() throws IOException {
         String section = Files.readString(Path.of("docs/compatibility.md")).split("## API incompatibilities with 0.1.0")[1].split("\n#")[0];
         Set<String> listed = new TreeSet<>();
         Pattern.compile("(?m)^\\| `([a-z.]+)` \\| (.*?) \\|").matcher(section).results().forEach(row -> Pattern.compile("`(.*?)`")
