@@ -1,19 +1,21 @@
 package sensornet;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import sensornet.base.Internal;
 import sensornet.feed.RecordFeed;
 import sensornet.group.GroupView;
-import sensornet.internal.calibration.TemperatureOffsets;
 import sensornet.journal.JournalState;
 import sensornet.model.Base;
+import sensornet.payload.Ids;
 import sensornet.sensor.limit.Refusal;
 import sensornet.sensor.limit.SensorLimit;
 import sensornet.sensor.source.PayloadBuffer;
@@ -35,6 +37,8 @@ public final class EmbeddedRun {
      */
     public record OriginCounters(long cuts, long last, Map<String, Long> byOrigin) {
     }
+
+    private static final int ID_START = "DATA|".length();
 
     private final PeerRun run;
     private final Path directory;
@@ -71,19 +75,27 @@ public final class EmbeddedRun {
     /**
      * Calibrates the readings, and passes them to the outbox. Blocks while the outbox is full or the peer is leaving. Only one thread may
      * call this.
+     *
+     * @param readings valid payloads
      */
-    public List<Refusal> submit(List<Reading> readings) throws InterruptedException {
-        TemperatureOffsets offsets = peer.offsets();
-        offsets.await();
+    public List<Refusal> submit(List<byte[]> readings) throws InterruptedException {
+        Set<String> withOffset = peer.offsets().await().keySet();
+        List<byte[]> calibrated = withOffset.isEmpty() ? readings : readings.stream().map(each -> calibrated(each, withOffset)).toList();
         List<Refusal> refusals = new ArrayList<>();
         int[] passed = {0};
-        buffer.putAll(readings.stream().map(reading -> reading.calibrated(offsets).payload()).toList(), (payloads, count) -> {
+        buffer.putAll(calibrated, (payloads, count) -> {
             for (Refusal refusal : peer.services().limit().submit(payloads, peer.protocol()::put, SensorLimit.PATIENCE)) {
                 refusals.add(new Refusal(passed[0] + refusal.index(), refusal.sensor(), refusal.reason()));
             }
             passed[0] += count;
         });
         return refusals;
+    }
+
+    private byte[] calibrated(byte[] payload, Set<String> withOffset) {
+        int idEnd = Ids.end(payload, ID_START, payload.length);
+        String sensor = new String(payload, ID_START, idEnd - ID_START, StandardCharsets.US_ASCII);
+        return withOffset.contains(sensor) ? Reading.parse(payload).calibrated(peer.offsets()).payload() : payload;
     }
 
     /** Returns a condition that holds once all readings that the outbox has accepted so far are committed. */

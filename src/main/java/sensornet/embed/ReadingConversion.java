@@ -8,60 +8,128 @@ import java.util.TreeMap;
 import sensornet.feed.CommittedReading;
 import sensornet.payload.Numbers;
 import sensornet.sensor.source.Reading;
+import sensornet.sensor.source.SensorIds;
 import sensornet.sensor.source.Texts;
-import sensornet.sensor.source.Timestamps;
 
-/** Turns a program's values into a validated {@link Reading}. */
+/** Validates a program's values by the rules of {@link Reading}, and turns them into a payload. */
 final class ReadingConversion {
     private static final Instant EARLIEST = Instant.parse("0000-01-01T00:00:00Z");
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999999999Z");
-    private static final int NANOS_PER_MILLI = 1_000_000;
+    private static final int MILLI_DIGITS = 3;
+    /** Java writes a double from this size on with an exponent. */
+    private static final double MAX_PLAIN_DOUBLE = 1e7;
+    private static final int MAX_DOUBLE_DECIMALS = 3;
+    /** With more decimals, Java may write a BigDecimal with an exponent. */
+    private static final int MAX_PLAIN_SCALE = 6;
+    private static final int MAX_LONG_PRECISION = 18;
+
+    /** A valid reading. */
+    record Converted(byte[] payload, int extraFields) {
+    }
 
     private ReadingConversion() {
     }
 
     /** @throws IllegalArgumentException with one line that names the invalid value */
-    static Reading of(String sensor, Instant time, Map<String, ? extends Number> values) {
-        return of(sensor, timestamp(time), values);
-    }
-
-    /** Like the other sources, this always writes three digits of milliseconds. */
-    static Reading now(String sensor, Map<String, ? extends Number> values) {
-        return of(sensor, Timestamps.format(Instant.now()), values);
-    }
-
-    private static Reading of(String sensor, String timestamp, Map<String, ? extends Number> values) {
-        if (values.isEmpty()) {
-            throw new IllegalArgumentException("the reading of " + Texts.shown(sensor) + " has no value: give one, such as temperature_c");
-        }
-        String[] usual = {"", "", ""};
-        SortedMap<String, String> extraFields = new TreeMap<>();
-        values.forEach((name, value) -> {
-            int column = CommittedReading.USUAL.indexOf(name);
-            if (column < 0) {
-                extraFields.put(name, digits(name, value));
-            } else {
-                usual[column] = digits(name, value);
-            }
-        });
-        return new Reading(sensor, timestamp, usual[0], usual[1], usual[2], extraFields);
-    }
-
-    private static String timestamp(Instant time) {
+    static Converted of(String sensor, Instant time, Map<String, ? extends Number> values) {
         if (time.isBefore(EARLIEST) || time.isAfter(LATEST)) {
             throw new IllegalArgumentException("the time " + time + " is outside the years 0 to 9999: check its unit");
         }
-        boolean hasThreeDigits = time.getNano() > 0 && time.getNano() % NANOS_PER_MILLI == 0;
-        return hasThreeDigits ? Timestamps.format(time) : time.toString(); // Both give the same text then, and the first is faster.
+        return of(sensor, time, decimalsOf(time), values);
+    }
+
+    /** Like the other sources, this always writes three digits of milliseconds. */
+    static Converted now(String sensor, Map<String, ? extends Number> values) {
+        return of(sensor, Instant.now(), MILLI_DIGITS, values);
+    }
+
+    private static Converted of(String sensor, Instant time, int decimals, Map<String, ? extends Number> values) {
+        if (values.isEmpty()) {
+            throw new IllegalArgumentException("the reading of " + Texts.shown(sensor) + " has no value: give one, such as temperature_c");
+        }
+        Number[] usual = new Number[CommittedReading.USUAL.size()];
+        SortedMap<String, Number> extraFields = new TreeMap<>();
+        values.forEach((name, value) -> {
+            int column = CommittedReading.USUAL.indexOf(name);
+            if (column < 0) {
+                extraFields.put(name, finite(name, value));
+            } else {
+                usual[column] = finite(name, value);
+            }
+        });
+        SensorIds.check("sensor id", sensor);
+        Reading.checkExtraCount(extraFields.size());
+        PayloadWriter payload = new PayloadWriter();
+        payload.add("DATA|").add(sensor).add('|').addTime(time, decimals);
+        for (int column = 0; column < usual.length; column++) {
+            payload.add('|');
+            if (usual[column] != null) {
+                addNumber(payload, CommittedReading.USUAL.get(column), usual[column]);
+            }
+        }
+        extraFields.forEach((name, value) -> {
+            Reading.checkExtraName(name);
+            addNumber(payload.add('|').add(name).add('='), name, value);
+        });
+        return new Converted(payload.toBytes(), extraFields.size());
+    }
+
+    /** Returns how many decimals {@link Instant#toString} gives the second. */
+    private static int decimalsOf(Instant time) {
+        int decimals = 0;
+        for (int unit = 1_000_000_000; time.getNano() % unit != 0; unit /= 1_000) {
+            decimals += MILLI_DIGITS;
+        }
+        return decimals;
+    }
+
+    private static Number finite(String name, Number value) {
+        if (value == null || !Double.isFinite(value.doubleValue())) {
+            throw new IllegalArgumentException(Texts.shown(name) + " is " + value + ": give a finite number, or leave the column out");
+        }
+        return value;
+    }
+
+    /** Adds the same text as {@link #digits} returns, but needs no string for the usual values of sensors. */
+    private static void addNumber(PayloadWriter payload, String name, Number value) {
+        if (value instanceof BigDecimal decimal && isShort(decimal)) {
+            payload.addDecimal(decimal.scaleByPowerOfTen(decimal.scale()).longValue(), decimal.scale());
+        } else if (!(value instanceof Double number && addIfShort(payload, number))) {
+            payload.add(digits(name, value));
+        }
+    }
+
+    /** A subclass does not count, because it may have a text of its own. */
+    private static boolean isShort(BigDecimal value) {
+        return value.getClass() == BigDecimal.class && value.precision() <= MAX_LONG_PRECISION
+                && value.scale() >= 0 && value.scale() <= MAX_PLAIN_SCALE;
+    }
+
+    /** Adds the fewest decimals that give this double, as {@link Double#toString} does. Returns false if there are too many. */
+    private static boolean addIfShort(PayloadWriter payload, double value) {
+        if (value == 0 || Math.abs(value) >= MAX_PLAIN_DOUBLE) {
+            return false; // A zero may have a sign, which its digits do not show.
+        }
+        double power = 10;
+        for (int decimals = 1; decimals <= MAX_DOUBLE_DECIMALS; decimals++) {
+            double digits = Math.rint(value * power);
+            if (digits / power == value) {
+                payload.addDecimal((long) digits, decimals);
+                return true;
+            }
+            power *= 10;
+        }
+        return false;
     }
 
     /** Keeps the number's own digits if they fit into a reading, and otherwise rounds it to a double. */
     private static String digits(String name, Number value) {
-        if (value == null || !Double.isFinite(value.doubleValue())) {
-            throw new IllegalArgumentException(Texts.shown(name) + " is " + value + ": give a finite number, or leave the column out");
-        }
         String own = value.toString();
-        return withoutExponent(Numbers.isNumber(own) ? own : Double.toString(value.doubleValue()));
+        if (Numbers.isNumber(own)) {
+            return withoutExponent(own);
+        }
+        // A mutable number may have changed since it was checked.
+        return withoutExponent(finite(name, value.doubleValue()).toString());
     }
 
     /** Java writes ten million as 1.0E7, which is unusual in a CSV file. */

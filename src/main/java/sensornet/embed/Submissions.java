@@ -12,8 +12,8 @@ import sensornet.EmbeddedRun;
 import sensornet.PeerFailure;
 import sensornet.base.Threads;
 import sensornet.embed.Completions.Outcome;
+import sensornet.embed.ReadingConversion.Converted;
 import sensornet.sensor.limit.Refusal;
-import sensornet.sensor.source.Reading;
 
 /**
  * Queues the program's readings until they are committed. The thread {@code submit} passes them to the peer's outbox, which may block. The
@@ -27,7 +27,7 @@ final class Submissions {
     /** The store announces a commit. This limit only covers the case that it has nothing to write. */
     private static final long RECHECK_MS = 100;
 
-    private record Submission(Reading reading, CompletableFuture<Void> future) {
+    private record Submission(byte[] payload, CompletableFuture<Void> future) {
     }
 
     /** @param entries how many queue entries the batch covers, including those without a reading */
@@ -75,12 +75,12 @@ final class Submissions {
         threads = new Thread[] {Threads.start("submit", this::submitAll), Threads.start("confirm", this::confirmAll)};
     }
 
-    CompletableFuture<Void> add(Reading reading) throws InterruptedException {
+    CompletableFuture<Void> add(Converted reading) throws InterruptedException {
         completions.awaitRoom();
         synchronized (this) {
-            CompletableFuture<Void> future = enqueue(1 + reading.further().size());
+            CompletableFuture<Void> future = enqueue(1 + reading.extraFields());
             if (!isRefusing) {
-                unsent.add(new Submission(reading, future));
+                unsent.add(new Submission(reading.payload(), future));
             }
             return future;
         }
@@ -126,7 +126,7 @@ final class Submissions {
         try {
             while (true) {
                 Batch batch = takeUnsent();
-                onAccepted(batch, run.submit(batch.submissions().stream().map(Submission::reading).toList()));
+                onAccepted(batch, run.submit(batch.submissions().stream().map(Submission::payload).toList()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // The peer has stopped.

@@ -12,6 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.sensor.source.Reading;
 
 class ReadingConversionTest {
     private static final Instant TIME = Instant.parse("2027-01-03T10:00:00Z");
@@ -31,9 +32,23 @@ class ReadingConversionTest {
         for (int i = 0; i < 500; i++) {
             double value = random.nextGaussian() * Math.pow(10, random.nextInt(80) - 40);
             Instant time = TIME.plusNanos(random.nextLong());
-            assertThat(Double.valueOf(ReadingConversion.of("s", time, Map.of("temperature_c", value)).temperature())).isEqualTo(value);
-            assertThat(Instant.parse(ReadingConversion.of("s", time, Map.of("temperature_c", value)).timestamp())).isEqualTo(time);
+            Reading reading = Reading.parse(ReadingConversion.of("s", time, Map.of("temperature_c", value)).payload());
+            assertThat(Double.valueOf(reading.temperature())).isEqualTo(value);
+            assertThat(Instant.parse(reading.timestamp())).isEqualTo(time);
         }
+    }
+
+    @Test
+    void readingWithTheCurrentTimeHasThreeDigitsOfMilliseconds() {
+        assertThat(Reading.parse(ReadingConversion.now("s", Map.of("n", 1)).payload()).timestamp()).matches(".{19}\\.\\d{3}Z");
+    }
+
+    /** A reading of a calibrated sensor takes this detour. */
+    @ParameterizedTest
+    @CsvSource({"temperature_c,pressure_hpa", "humidity_pct,probe_c", "co2,co2_ppm", "temperature_c,humidity_pct"})
+    void parsedPayloadIsWrittenAgainUnchanged(String first, String second) {
+        byte[] payload = ReadingConversion.of("s", TIME, Map.of(first, -1.5, second, 1e300)).payload();
+        assertThat(Reading.parse(payload).payload()).isEqualTo(payload);
     }
 
     @ParameterizedTest

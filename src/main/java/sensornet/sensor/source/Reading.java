@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import sensornet.base.Internal;
 import sensornet.internal.calibration.Calibration;
 import sensornet.internal.calibration.TemperatureOffsets;
 import sensornet.payload.Numbers;
@@ -37,9 +38,7 @@ public record Reading(String sensor, String timestamp, String temperature, Strin
         if (temperature.isEmpty() && humidity.isEmpty() && pressure.isEmpty() && further.isEmpty()) {
             throw new IllegalArgumentException("temperature, humidity and pressure are all empty");
         }
-        if (further.size() > Payload.MOST_FURTHER) {
-            throw new IllegalArgumentException(further.size() + " further quantities are more than " + Payload.MOST_FURTHER);
-        }
+        checkExtraCount(further.size());
         further.forEach(Reading::checkFurther);
         further = Collections.unmodifiableSortedMap(new TreeMap<>(further));
     }
@@ -67,11 +66,37 @@ public record Reading(String sensor, String timestamp, String temperature, Strin
         return text.toString().getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static void checkFurther(String name, String value) {
+    /** Reverses {@link #payload}. */
+    @Internal
+    public static Reading parse(byte[] payload) {
+        String[] fields = new String(payload, StandardCharsets.US_ASCII).split("\\|", -1);
+        SortedMap<String, String> extraFields = new TreeMap<>();
+        for (int i = 1 + Payload.FIELDS; i < fields.length; i++) {
+            int equals = fields[i].indexOf(Payload.EQUALS);
+            extraFields.put(fields[i].substring(0, equals), fields[i].substring(equals + 1));
+        }
+        return new Reading(fields[1], fields[2], fields[3], fields[4], fields[5], extraFields);
+    }
+
+    /** @throws IllegalArgumentException if a reading cannot have so many extra fields */
+    @Internal
+    public static void checkExtraCount(int count) {
+        if (count > Payload.MOST_FURTHER) {
+            throw new IllegalArgumentException(count + " further quantities are more than " + Payload.MOST_FURTHER);
+        }
+    }
+
+    /** @throws IllegalArgumentException if an extra field cannot have this name */
+    @Internal
+    public static void checkExtraName(String name) {
         if (!QuantityNames.isName(name)) {
             throw new IllegalArgumentException("quantity " + Texts.shown(name) + " is no name (a to z, then also 0 to 9 and _, at most "
                     + QuantityNames.MAX_LENGTH + " characters, and none of the columns that every file has)");
         }
+    }
+
+    private static void checkFurther(String name, String value) {
+        checkExtraName(name);
         if (value.isEmpty()) {
             throw new IllegalArgumentException(name + " is empty");
         }
