@@ -130,6 +130,14 @@ public final class Bench {
                 others.stream()).map(each -> each.isOurs() ? ours : each).toList();
     }
 
+    /** Returns the embedding programs of this jar and of those of {@code --against}, if {@code --only} names this jar's program. */
+    static List<Contender> embedded(NumberType type) {
+        if (!only.contains(ours.embedded(type).name)) {
+            return List.of();
+        }
+        return products().stream().map(product -> product.embedded(type)).toList();
+    }
+
     /** This jar and those of {@code --against}. */
     static List<Contender> products() {
         return Stream.concat(Stream.of(ours), others.stream()).toList();

@@ -1,5 +1,6 @@
 package sensornet.bench;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.stream.IntStream;
 /** Who is measured: how one process of it is started. All read the same lines from stdin and say their views alike. */
 abstract class Contender {
     private static final Path OUR_JAR = Path.of("target/peer.jar");
+    private static final Path BENCH_CLASSES = Path.of("target/bench/classes");
 
     /** The product as it is, with its default options. */
     static final Contender OURS = ours("ours");
@@ -19,17 +21,6 @@ abstract class Contender {
     static final Contender OURS_FSYNC = ours("ours-fsync", "--fsync");
 
     static final Contender OURS_INSTALLED = OURS.installed("ours-installed");
-
-    /** A program with an embedded peer, which both submits and follows the readings. */
-    static final Contender OURS_EMBEDDED = new Contender("ours-embedded", true) {
-        @Override
-        List<String> command(Group group, int index, List<String> flags) {
-            List<String> command = java(flags, "-Dlogback.configurationFile=bench-logback.xml", "-cp", System.getProperty("java.class.path"),
-                    SubmittingProgram.class.getName());
-            options(group, index).forEach(option -> command.add(option.equals("stdin") ? "none" : option));
-            return command;
-        }
-    };
 
     /** Bare sockets. */
     static final Contender FLOOR = floor("floor", "plain");
@@ -104,6 +95,26 @@ abstract class Contender {
                 return command;
             }
         };
+    }
+
+    /** Returns a contender that embeds a peer of this jar in {@link SubmittingProgram}. */
+    Contender embedded(NumberType type) {
+        return new Contender(name + type.suffix, true, jar) {
+            @Override
+            List<String> command(Group group, int index, List<String> flags) {
+                List<String> command = program(SubmittingProgram.class, group, index, flags);
+                command.add(type.name());
+                return command;
+            }
+        };
+    }
+
+    /** Returns the command for a program that embeds a peer of this jar. Its arguments are the peer's options. */
+    List<String> program(Class<?> main, Group group, int index, List<String> flags) {
+        List<String> command = java(flags, "-Dlogback.configurationFile=bench-logback.xml", "-cp", jar + File.pathSeparator + BENCH_CLASSES,
+                main.getName());
+        options(group, index).forEach(option -> command.add(option.equals("stdin") ? "none" : option));
+        return command;
     }
 
     boolean isOurs() {

@@ -1,6 +1,7 @@
 package sensornet.bench;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,6 +22,7 @@ final class Group implements AutoCloseable {
     private static final int LOWEST_PORT = 21_000;
     private static final int PORTS = 10_000;
     private static final int MAX_TRIES = 1_000;
+    private static final int MAX_STARTS = 3;
     private static int made;
 
     final Contender contender;
@@ -68,20 +70,40 @@ final class Group implements AutoCloseable {
 
     /** The same, each on a host of its own. */
     static Group started(CutNetwork network, Contender contender, int size, String... flags) throws Exception {
-        Group group = new Group(network, contender, size, flags);
-        try {
-            for (int i = 0; i < size; i++) {
-                group.start(i);
-                if (!contender.startsTogether) {
-                    group.awaitView();
+        for (int starts = 1; ; starts++) {
+            Group group = new Group(network, contender, size, flags);
+            try {
+                group.startAll();
+                return group;
+            } catch (Exception | Error e) {
+                try (group) {
+                    if (starts == MAX_STARTS || !group.hasLostAPort()) {
+                        throw e;
+                    }
                 }
+                Bench.say("%s starts again with other ports, because one was taken", contender.name);
             }
-            group.awaitView();
-            return group;
-        } catch (Exception | Error e) {
-            group.close();
-            throw e;
         }
+    }
+
+    private void startAll() throws Exception {
+        for (int i = 0; i < ids.size(); i++) {
+            start(i);
+            if (!contender.startsTogether) {
+                awaitView();
+            }
+        }
+        awaitView();
+    }
+
+    /** Another socket can take a free port before the process that it was chosen for has started. */
+    private boolean hasLostAPort() throws IOException {
+        for (Node node : nodes) {
+            if (node.said().contains(BindException.class.getName())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -123,8 +145,11 @@ final class Group implements AutoCloseable {
         return node;
     }
 
-    void runCommand(List<String> command) throws IOException, InterruptedException {
-        new Node("command", base, command).awaitSuccess(COMMAND_SECONDS);
+    /** Returns the command's output. */
+    String runCommand(List<String> command) throws IOException, InterruptedException {
+        Node node = new Node("command", base, command);
+        node.awaitSuccess(COMMAND_SECONDS);
+        return node.said();
     }
 
     /** Until the last view of each of these is of exactly these. */

@@ -2,6 +2,7 @@ package sensornet.bench;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.Semaphore;
 import org.jgroups.BytesMessage;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
@@ -19,24 +20,34 @@ import org.jgroups.protocols.BaseBundler;
  * {@code bench.hosts}.
  */
 final class JGroupsPeer implements Receiver {
+    /**
+     * The most messages of one member that are sent and not yet delivered to it. Without such a window, single readings can flood the
+     * coordinator until the group does little but retransmit.
+     */
+    private static final int WINDOW = 1_024;
+
+    private final JChannel channel;
+    private final Semaphore window = new Semaphore(WINDOW);
     private final RowWriter rows;
     private long sequence = 1;
 
-    private JGroupsPeer(Path dir) throws IOException {
+    private JGroupsPeer(JChannel channel, Path dir) throws IOException {
+        this.channel = channel;
         rows = new RowWriter(dir, 16_384);
     }
 
     public static void main(String[] args) throws Exception {
-        JGroupsPeer peer = new JGroupsPeer(Path.of(args[1], args[0]));
-        JChannel channel = new JChannel("jgroups-" + args[2] + ".xml").name(args[0]).setReceiver(peer);
+        JChannel channel = new JChannel("jgroups-" + args[2] + ".xml").name(args[0]);
+        JGroupsPeer peer = new JGroupsPeer(channel, Path.of(args[1], args[0]));
+        channel.setReceiver(peer);
         ((BaseBundler) channel.getProtocolStack().getTransport().getBundler()).dropWhenFull(false);
         channel.connect("bench");
-        send(channel, Integer.parseInt(args[3]));
+        peer.send(Integer.parseInt(args[3]));
         Thread.currentThread().join();
     }
 
     /** So many readings into each message, or fewer when no more are there: it never waits for more. */
-    private static void send(JChannel channel, int pack) throws Exception {
+    private void send(int pack) throws Exception {
         InputBlocks blocks = new InputBlocks(System.in);
         for (byte[] block = blocks.next(); block != null; block = blocks.next()) {
             int from = 0;
@@ -45,6 +56,7 @@ final class JGroupsPeer implements Receiver {
                 if (block[i] == '\n' && (++held == pack || i + 1 == block.length)) {
                     byte[] payload = new byte[i - from];
                     System.arraycopy(block, from, payload, 0, payload.length);
+                    window.acquire();
                     channel.send(new BytesMessage(null, payload));
                     from = i + 1;
                     held = 0;
@@ -56,6 +68,9 @@ final class JGroupsPeer implements Receiver {
     /** SEQUENCER delivers one after the other, but from more than one thread over its life. */
     @Override
     public synchronized void receive(Message message) {
+        if (message.getSrc().equals(channel.getAddress())) {
+            window.release();
+        }
         byte[] bytes = message.getArray();
         int from = message.getOffset();
         int to = from + message.getLength();

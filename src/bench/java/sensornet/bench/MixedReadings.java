@@ -24,18 +24,29 @@ final class MixedReadings {
 
     private final Random random;
     private final List<String> sensors;
+    private final NumberType type;
     private int index;
 
     MixedReadings(int source) {
+        this(source, NumberType.BIG_DECIMAL);
+    }
+
+    private MixedReadings(int source, NumberType type) {
+        this.type = type;
         random = new Random(source);
         sensors = IntStream.range(0, SENSORS).mapToObj(i -> KINDS.get(i % KINDS.size()) + "-" + source + "-" + i).toList();
     }
 
     /** One file of that many lines for each source. */
     static List<MadeReadings.Input> files(Path dir, int sources, int lines) throws IOException {
+        return files(dir, sources, lines, NumberType.BIG_DECIMAL);
+    }
+
+    /** Writes each value with the digits that it has in that type, so the CSV files get the size that the benchmark waits for. */
+    static List<MadeReadings.Input> files(Path dir, int sources, int lines, NumberType type) throws IOException {
         List<MadeReadings.Input> inputs = new ArrayList<>();
         for (int source = 0; source < sources; source++) {
-            inputs.add(new MixedReadings(source).write(dir.resolve("mix-" + source + "-" + lines), lines));
+            inputs.add(new MixedReadings(source, type).write(dir.resolve("mix-" + source + "-" + lines + "-" + type), lines));
         }
         return inputs;
     }
@@ -63,7 +74,7 @@ final class MixedReadings {
         for (int i = 0; i < decimals; i++) {
             text.append(i == 0 ? "." : "").append(random.nextInt(10));
         }
-        return text.toString();
+        return type == NumberType.DOUBLE ? Double.valueOf(text.toString()).toString() : text.toString();
     }
 
     /** The bytes that the names take, each with a separator: in a line, and also in a header. */

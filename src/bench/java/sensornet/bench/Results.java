@@ -62,12 +62,13 @@ final class Results {
     String table() {
         StringBuilder s = new StringBuilder();
         for (String section : sections()) {
-            s.append('\n').append(String.format("%-24s", section));
+            int nameWidth = Math.max(22, rows(section).stream().mapToInt(String::length).max().orElse(0));
+            s.append('\n').append(String.format("%-" + (nameWidth + 2) + "s", section));
             columns(section).forEach(c -> s.append(String.format("%" + width(c) + "s",
                     c.unit.isEmpty() ? c.column : c.column + " " + c.unit)));
             s.append('\n');
             for (String row : rows(section)) {
-                s.append(String.format("  %-22s", row));
+                s.append(String.format("  %-" + nameWidth + "s", row));
                 columns(section).forEach(c -> s.append(String.format("%" + width(c) + "s",
                         text(get(section, row, c.column)))));
                 s.append('\n');

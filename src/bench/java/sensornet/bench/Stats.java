@@ -14,6 +14,10 @@ final class Stats {
         return n == 0 ? Double.NaN : (sorted[(n - 1) / 2] + sorted[n / 2]) / 2;
     }
 
+    static double min(double... values) {
+        return percentile(0, values);
+    }
+
     static double max(double... values) {
         return percentile(100, values);
     }

@@ -11,8 +11,8 @@ final class SummaryTables {
     }
 
     static String of(Results r, List<Contender> others) {
-        return String.join("\n", readme(r), group(r), CommandTimes.table(r), smallHost(r), YearOnDisk.table(r), StartBytes.table(r),
-                LargeSite.table(r))
+        return String.join("\n", readme(r), group(r), Throughput.tables(r), CommandTimes.table(r), smallHost(r), YearOnDisk.table(r),
+                StartBytes.table(r), LargeSite.table(r))
                 + (others.isEmpty() ? "" : "\n" + comparison(r, others));
     }
 

@@ -1,5 +1,6 @@
 package sensornet.bench;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,11 @@ final class Throughput {
     private static final double BLIND_MS = 500;
     private static final long PAUSE_MS = 4000;
     private static final int MAX_TRIES = 3;
+    private static final String RATIOS = "throughput ratios";
+
+    /** The names of two contenders, the first of which is divided by the second. */
+    private record Pair(String first, String second) {
+    }
 
     /** Of fresh processes, and of warm ones. */
     private record Run(Flood fresh, Flood warm) {
@@ -27,32 +33,27 @@ final class Throughput {
 
     static void run(Results results, Scale scale) throws Exception {
         long end = System.nanoTime() + Bench.throughputMinutes * 60_000_000_000L;
-        List<MadeReadings.Input> many = MixedReadings.files(Bench.dir, 3, scale.floodLines());
-        List<MadeReadings.Input> few = MixedReadings.files(Bench.dir, 3, scale.jgroupsLines());
-        Map<Contender, List<MadeReadings.Input>> all = new LinkedHashMap<>();
-        for (Contender c : Bench.contenders(List.of(Contender.FLOOR, Contender.OURS, Contender.JGROUPS_TCP_PACKED),
-                Contender.OURS_EMBEDDED, Contender.OURS_TLS, Contender.JGROUPS_NIO_PACKED, Contender.JGROUPS_TCP,
-                Contender.JGROUPS_NIO)) {
-            all.put(c, c == Contender.JGROUPS_TCP || c == Contender.JGROUPS_NIO ? few : many);
-        }
+        Map<Contender, List<MadeReadings.Input>> all = inputsByContender(scale);
         if (all.containsKey(Contender.OURS_TLS)) {
             Certificates.make();
         }
-        Map<Contender, List<Run>> runs = new LinkedHashMap<>();
-        Map<Contender, Integer> stuck = new LinkedHashMap<>();
+        Map<String, Map<Integer, Run>> runs = new LinkedHashMap<>();
+        Map<String, Integer> stuck = new LinkedHashMap<>();
         long roundNanos = 0;
         // In turn, so that whatever else the machine does hits everybody alike.
         for (int run = 0; run < scale.rounds() && System.nanoTime() + roundNanos < end; run++) {
             long began = System.nanoTime();
             for (Map.Entry<Contender, List<MadeReadings.Input>> e : all.entrySet()) {
-                if (runs.computeIfAbsent(e.getKey(), c -> new ArrayList<>()).isEmpty() && run > 1) {
+                int round = run;
+                Map<Integer, Run> byRound = runs.computeIfAbsent(e.getKey().name, name -> new LinkedHashMap<>());
+                if (byRound.isEmpty() && run > 1) {
                     continue; // it was stuck in its first two runs; more of that would take the time of the others
                 }
                 try {
                     results.speed.around("throughput", run, e.getKey().name,
-                            () -> runs.get(e.getKey()).add(measure(e.getKey(), e.getValue(), scale)));
+                            () -> byRound.put(round, measure(e.getKey(), e.getValue(), scale)));
                 } catch (IllegalStateException failed) {
-                    stuck.merge(e.getKey(), 1, Integer::sum);
+                    stuck.merge(e.getKey().name, 1, Integer::sum);
                     Bench.say("throughput %s: %s", e.getKey().name, failed.getMessage());
                     if (e.getKey().isOurs()) {
                         results.failed("throughput", failed.getMessage());
@@ -61,7 +62,77 @@ final class Throughput {
             }
             roundNanos = System.nanoTime() - began;
         }
-        runs.forEach((contender, floods) -> record(results, contender.name, floods, stuck.getOrDefault(contender, 0)));
+        runs.forEach((name, byRound) -> record(results, name, List.copyOf(byRound.values()), stuck.getOrDefault(name, 0)));
+        for (Pair pair : pairs()) {
+            recordRatios(results, pair, runs);
+        }
+    }
+
+    /** Returns the contenders whose ratios the documentation gives. */
+    private static List<Pair> pairs() {
+        String ours = Contender.OURS.name;
+        List<Pair> pairs = new ArrayList<>();
+        pairs.add(new Pair(ours, Contender.JGROUPS_TCP_PACKED.name));
+        pairs.add(new Pair(ours, Contender.FLOOR.name));
+        Bench.products().stream().skip(1).forEach(other -> pairs.add(new Pair(ours, other.name)));
+        for (NumberType type : NumberType.values()) {
+            String program = Contender.OURS.embedded(type).name;
+            for (Contender other : List.of(Contender.JGROUPS_TCP, Contender.JGROUPS_TCP_PACKED, Contender.FLOOR, Contender.OURS)) {
+                pairs.add(new Pair(program, other.name));
+            }
+            Bench.embedded(type).stream().skip(1).forEach(other -> pairs.add(new Pair(program, other.name)));
+        }
+        return pairs;
+    }
+
+    /** Records the ratios of the medians, and the range of the ratios within the rounds that both contenders have finished. */
+    private static void recordRatios(Results results, Pair pair, Map<String, Map<Integer, Run>> runs) {
+        Map<Integer, Run> first = runs.getOrDefault(pair.first, Map.of());
+        Map<Integer, Run> second = runs.getOrDefault(pair.second, Map.of());
+        double[] ratios = first.keySet().stream().filter(second::containsKey)
+                .mapToDouble(round -> first.get(round).warm.wholeRate / second.get(round).warm.wholeRate).toArray();
+        if (ratios.length == 0) {
+            return;
+        }
+        String row = pair.first + " / " + pair.second;
+        for (String column : List.of("warm median", "fresh median", "cpu")) {
+            double ratio = results.get("throughput", pair.first, column) / results.get("throughput", pair.second, column);
+            results.put(RATIOS, row, column, "", ratio);
+        }
+        results.put(RATIOS, row, "warm, lowest round", "", Stats.min(ratios));
+        results.put(RATIOS, row, "warm, highest round", "", Stats.max(ratios));
+        results.put(RATIOS, row, "rounds", "", ratios.length);
+    }
+
+    /** Returns the figures of each contender, and their ratios, as Markdown. */
+    static String tables(Results results) {
+        return table(results, "throughput", List.of("warm median", "warm worst", "warm best", "fresh median", "cpu", "runs", "stuck runs"))
+                + "\n" + table(results, RATIOS, results.columns(RATIOS).stream().map(Results.Figure::column).toList());
+    }
+
+    private static String table(Results results, String section, List<String> columns) {
+        MarkdownTable table = new MarkdownTable(Stream.concat(Stream.of(section), columns.stream()).toArray(String[]::new));
+        for (String row : results.rows(section)) {
+            table.row(row, columns.stream().map(column -> results.cell(section, row, column)));
+        }
+        return table.toString();
+    }
+
+    private static Map<Contender, List<MadeReadings.Input>> inputsByContender(Scale scale) throws IOException {
+        Map<Contender, List<MadeReadings.Input>> all = new LinkedHashMap<>();
+        List<MadeReadings.Input> lines = MixedReadings.files(Bench.dir, 3, scale.floodLines());
+        for (Contender c : Bench.contenders(List.of(Contender.FLOOR, Contender.OURS, Contender.JGROUPS_TCP_PACKED),
+                Contender.OURS_TLS, Contender.JGROUPS_NIO_PACKED, Contender.JGROUPS_TCP, Contender.JGROUPS_NIO)) {
+            all.put(c, lines);
+        }
+        for (NumberType type : NumberType.values()) {
+            List<Contender> programs = Bench.embedded(type);
+            if (!programs.isEmpty()) {
+                List<MadeReadings.Input> inputs = MixedReadings.files(Bench.dir, 3, scale.floodLines(), type);
+                programs.forEach(program -> all.put(program, inputs));
+            }
+        }
+        return all;
     }
 
     /** Readings a second, with the faster transport of those that were measured. */
@@ -111,8 +182,10 @@ final class Throughput {
         double[] warm = floods.stream().mapToDouble(f -> f.wholeRate).toArray();
         double[] fresh = runs.stream().mapToDouble(r -> r.fresh.wholeRate).toArray();
         results.put("throughput", name, "warm median", "/s", Stats.median(warm));
+        results.put("throughput", name, "warm worst", "/s", Stats.min(warm));
         results.put("throughput", name, "warm best", "/s", Stats.max(warm));
         results.put("throughput", name, "fresh median", "/s", Stats.median(fresh));
+        results.put("throughput", name, "fresh worst", "/s", Stats.min(fresh));
         results.put("throughput", name, "fresh best", "/s", Stats.max(fresh));
         results.put("throughput", name, "cpu", "us", Stats.median(floods.stream().mapToDouble(Flood::cpuMicros).toArray()));
         results.put("throughput", name, "stand-still", "ms", Math.max(

@@ -21,6 +21,7 @@ final class YearOnDisk {
     static final String TENTH = "tenth of a year";
     static final String INTERLEAVED = "year, interleaved";
     static final String PASS = "one pass";
+    static final String CONSUME = "`consume` of all readings";
     static final String RESTART = "restart";
     static final String CHART = "chart after a restart";
     static final String CHART_AGAIN = "chart again";
@@ -32,6 +33,7 @@ final class YearOnDisk {
     static final String JOIN_CPU = "... CPU time of both hosts";
 
     private static final int LIMIT_SECONDS = 240;
+    private static final List<String> FLAGS = List.of("-Xmx128m");
     private static final String DAILY = "/export?every=1d&time-zone=UTC";
     private static final String JANUARY = "/report?month=2025-01&time-zone=UTC";
 
@@ -98,6 +100,9 @@ final class YearOnDisk {
     private void round() throws Exception {
         List<String> md5sum = Stream.concat(Stream.of("md5sum"), files(0).stream().map(Path::toString)).toList();
         timings.time(PASS, () -> group.runCommand(md5sum));
+        if (group.contender.isOurs()) { // Releases before 0.14.0 have no consume.
+            timings.add(CONSUME, consumeSeconds());
+        }
         timings.time(RESTART, () -> group.awaitView(List.of(start(0))));
         String chart = "/history?sensor=" + String.join("&sensor=", YearRecord.SENSORS) + "&from=" + YearRecord.START
                 + "&to=" + YearRecord.START.plusSeconds(60L * minutes);
@@ -119,6 +124,13 @@ final class YearOnDisk {
         Group.delete(directory(1));
     }
 
+    private double consumeSeconds() throws Exception {
+        List<String> command = group.contender.program(ConsumingProgram.class, group, 0, FLAGS);
+        command.add("--keep-data");
+        String output = group.runCommand(command);
+        return Double.parseDouble(output.split(ConsumingProgram.RESULT)[1].lines().findFirst().orElseThrow());
+    }
+
     private void join() throws Exception {
         long bytes = csvBytes(0);
         Node joiner = start(1);
@@ -130,7 +142,7 @@ final class YearOnDisk {
     }
 
     private Node start(int index) throws IOException {
-        return group.start(index, List.of("-Xmx128m"), List.of("--keep-data", "--http-port", group.ports.get(index).toString()));
+        return group.start(index, FLAGS, List.of("--keep-data", "--http-port", group.ports.get(index).toString()));
     }
 
     private void get(String path) throws Exception {
