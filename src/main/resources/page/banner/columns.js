@@ -7,7 +7,7 @@ import {isPair} from '../model/probes.js';
 import {sensorOf} from '../model/sensors.js';
 import {kindOf, KINDS} from './kinds.js';
 
-/** @typedef {{name?: string, place?: string, value?: string, limit?: string, prose?: string}} Columns `prose` replaces the others. */
+/** @typedef {{name?: string, where?: string, value?: string, limit?: string, prose?: string}} Columns `prose` replaces the others. */
 
 /** @type {(alarm: Alarm, excursion: import('../alarms/sentence.js').Excursion) => string} */
 function valueText({quantity}, {value, limit, isBack, isOld}) {
@@ -22,7 +22,7 @@ export function columnsOf(alarm) {
   const kind = kindOf(alarm), excursion = excursionOf(alarm);
   if (kind === KINDS.host) return {name: 'Host ' + alarm.host, value: 'down'};
   if (!excursion && !isSilence(alarm)) return {prose: sentenceOf(alarm)};
-  const sensor = sensorOf(alarm.sensor), subject = {name: sensorName(alarm), place: sensor?.place ?? ''};
+  const sensor = sensorOf(alarm.sensor), subject = {name: sensorName(alarm), where: sensor?.place ?? ''};
   if (excursion) return {...subject, value: valueText(alarm, excursion), limit: excursion.limit};
   return {...subject, value: kind === KINDS.probe ? 'probe lost' : 'silent', limit: isPair(sensor) ? probeLabel(alarm.sensor) : ''};
 }

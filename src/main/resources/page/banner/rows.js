@@ -23,7 +23,7 @@ import {kindOf} from './kinds.js';
 
 const CROWD_ON_PHONE = 4, CROWD_ON_DESKTOP = 8;
 /** @type {(keyof import('./columns.js').Columns)[]} */
-const COLUMNS = ['name', 'place', 'value', 'limit', 'prose'];
+const COLUMNS = ['name', 'where', 'value', 'limit', 'prose'];
 
 /** Returns whether so many alarms need the room that the banner folds some of its other lines. */
 export const isCrowded = () => listsAll() && board.alarms.length >= (isPhone() ? CROWD_ON_PHONE : CROWD_ON_DESKTOP);
