@@ -27,6 +27,12 @@ final class Submissions {
     /** The store announces a commit. This limit only covers the case that it has nothing to write. */
     private static final long RECHECK_MS = 100;
 
+    /** With this many readings awaiting their commit, the program counts as flooding the peer. */
+    private static final int FLOOD = 128;
+    private static final int FULL_BATCH = CAPACITY / 4;
+    /** While the group commits nothing, readings must still reach the outbox, which saves them when the peer stops. */
+    private static final long MAX_HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private record Submission(byte[] payload, CompletableFuture<Void> future) {
     }
 
@@ -112,7 +118,7 @@ final class Submissions {
         if (isRefusing) {
             return CompletableFuture.failedFuture(outcomeUnknown());
         }
-        if (accepted == open.size()) {
+        if (accepted == open.size() || unsent.size() == FULL_BATCH - 1) {
             notifyAll();
         }
         Pending pending = new Pending(new CompletableFuture<>(), entrySize);
@@ -137,9 +143,21 @@ final class Submissions {
         while (accepted == open.size()) {
             wait();
         }
+        holdDuringFlood();
         Batch batch = new Batch(unsent, open.size() - accepted);
         unsent = new ArrayList<>();
         return batch;
+    }
+
+    /**
+     * Lets readings gather until the previous ones are committed, as in Nagle's algorithm. A small batch costs every host nearly as much
+     * as a large one, because it is written to as many CSV files. Without a flood, nothing is held.
+     */
+    private void holdDuringFlood() throws InterruptedException {
+        long deadline = System.nanoTime() + MAX_HOLD_NANOS;
+        while (accepted >= FLOOD && unsent.size() < FULL_BATCH && deadline - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+        }
     }
 
     /** A refused reading stays in the queue like the others. Its future has failed first, so the later success has no effect. */

@@ -187,6 +187,14 @@ class EmbeddedLifecycleTest {
     }
 
     @Test
+    void floodThatNoQuorumCommitsIsRecordedAfterARestart() throws PeerFailure {
+        EmbeddedPeer alone = group.start("a", "--quorum", "2", "--keep-data");
+        submit(alone, "s", 1, 5_000);
+        alone.close();
+        assertThat(awaitReadings(listen(group.start("a", "--keep-data"), 1), 5_000)).hasSize(5_000).endsWith("s 5000");
+    }
+
+    @Test
     void uncaughtExceptionStopsOnlyThePeerWhoseThreadFailed() throws PeerFailure {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         EmbeddedPeer a = group.start("a");
