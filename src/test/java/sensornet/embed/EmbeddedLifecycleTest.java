@@ -188,8 +188,11 @@ class EmbeddedLifecycleTest {
 
     @Test
     void floodThatNoQuorumCommitsIsRecordedAfterARestart() throws PeerFailure {
-        EmbeddedPeer alone = group.start("a", "--quorum", "2", "--keep-data");
-        submit(alone, "s", 1, 5_000);
+        EmbeddedPeer alone = group.start("a", "--quorum", "2", "--keep-data", "--max-sensors", "1");
+        submit(alone, "s", 1, 2_500);
+        CompletableFuture<Void> refused = submit(alone, "other", 1, 1);
+        Await.until("a refusal shows that the first readings have left the queue", refused::isCompletedExceptionally);
+        submit(alone, "s", 2_501, 5_000);
         alone.close();
         assertThat(awaitReadings(listen(group.start("a", "--keep-data"), 1), 5_000)).hasSize(5_000).endsWith("s 5000");
     }
