@@ -113,7 +113,7 @@ final class ReadingConversion {
         double power = 10;
         for (int decimals = 1; decimals <= MAX_DOUBLE_DECIMALS; decimals++) {
             double digits = Math.rint(value * power);
-            if (digits / power == value) {
+            if (Double.compare(digits / power, value) == 0) {
                 payload.addDecimal((long) digits, decimals);
                 return true;
             }
