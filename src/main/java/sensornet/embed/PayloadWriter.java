@@ -5,11 +5,10 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
-import sensornet.payload.Digits;
 
 /**
- * Writes the fields of one payload as bytes, and checks nothing. Formatting each time and number as a string first would take most of the
- * time of {@link EmbeddedPeer#submit}. Not thread-safe.
+ * Writes the fields of one payload as bytes, and checks nothing. Formatting the time as a string, and validating a whole reading
+ * again, would take most of the time of {@link EmbeddedPeer#submit}. Not thread-safe.
  */
 final class PayloadWriter {
     private static final int USUAL_LENGTH = 128;
@@ -37,28 +36,14 @@ final class PayloadWriter {
         LocalDateTime utc = LocalDateTime.ofEpochSecond(time.getEpochSecond(), 0, ZoneOffset.UTC);
         addPadded(utc.getYear(), 4).add('-').addPadded(utc.getMonthValue(), 2).add('-').addPadded(utc.getDayOfMonth(), 2).add('T');
         addPadded(utc.getHour(), 2).add(':').addPadded(utc.getMinute(), 2).add(':').addPadded(utc.getSecond(), 2);
-        addFraction(time.getNano() / POWERS[NANO_DIGITS - decimals], decimals);
-        add('Z');
-    }
-
-    /** Adds the number that has these digits, of which the last {@code decimals} follow the point. There may be up to nine decimals. */
-    void addDecimal(long digits, int decimals) {
-        if (digits < 0) {
-            add('-');
+        if (decimals > 0) {
+            add('.').addPadded(time.getNano() / POWERS[NANO_DIGITS - decimals], decimals);
         }
-        makeRoom(Digits.MAX_LENGTH);
-        length = Digits.decimal(bytes, length, Math.abs(digits) / POWERS[decimals]);
-        addFraction((int) (Math.abs(digits) % POWERS[decimals]), decimals);
+        add('Z');
     }
 
     byte[] toBytes() {
         return Arrays.copyOf(bytes, length);
-    }
-
-    private void addFraction(int digits, int decimals) {
-        if (decimals > 0) {
-            add('.').addPadded(digits, decimals);
-        }
     }
 
     private PayloadWriter addPadded(int number, int width) {

@@ -16,12 +16,6 @@ final class ReadingConversion {
     private static final Instant EARLIEST = Instant.parse("0000-01-01T00:00:00Z");
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999999999Z");
     private static final int MILLI_DIGITS = 3;
-    /** Java writes a double from this size on with an exponent. */
-    private static final double MAX_PLAIN_DOUBLE = 1e7;
-    private static final int MAX_DOUBLE_DECIMALS = 3;
-    /** With more decimals, Java may write a BigDecimal with an exponent. */
-    private static final int MAX_PLAIN_SCALE = 6;
-    private static final int MAX_LONG_PRECISION = 18;
 
     /** A valid reading. */
     record Converted(byte[] payload, int extraFields) {
@@ -64,12 +58,12 @@ final class ReadingConversion {
         for (int column = 0; column < usual.length; column++) {
             payload.add('|');
             if (usual[column] != null) {
-                addNumber(payload, CommittedReading.USUAL.get(column), usual[column]);
+                payload.add(digits(CommittedReading.USUAL.get(column), usual[column]));
             }
         }
         extraFields.forEach((name, value) -> {
             Reading.checkExtraName(name);
-            addNumber(payload.add('|').add(name).add('='), name, value);
+            payload.add('|').add(name).add('=').add(digits(name, value));
         });
         return new Converted(payload.toBytes(), extraFields.size());
     }
@@ -88,38 +82,6 @@ final class ReadingConversion {
             throw new IllegalArgumentException(Texts.shown(name) + " is " + value + ": give a finite number, or leave the column out");
         }
         return value;
-    }
-
-    /** Adds the same text as {@link #digits} returns, but needs no string for the usual values of sensors. */
-    private static void addNumber(PayloadWriter payload, String name, Number value) {
-        if (value instanceof BigDecimal decimal && isShort(decimal)) {
-            payload.addDecimal(decimal.scaleByPowerOfTen(decimal.scale()).longValue(), decimal.scale());
-        } else if (!(value instanceof Double number && addIfShort(payload, number))) {
-            payload.add(digits(name, value));
-        }
-    }
-
-    /** A subclass does not count, because it may have a text of its own. */
-    private static boolean isShort(BigDecimal value) {
-        return value.getClass() == BigDecimal.class && value.precision() <= MAX_LONG_PRECISION
-                && value.scale() >= 0 && value.scale() <= MAX_PLAIN_SCALE;
-    }
-
-    /** Adds the fewest decimals that give this double, as {@link Double#toString} does. Returns false if there are too many. */
-    private static boolean addIfShort(PayloadWriter payload, double value) {
-        if (value == 0 || Math.abs(value) >= MAX_PLAIN_DOUBLE) {
-            return false; // A zero may have a sign, which its digits do not show.
-        }
-        double power = 10;
-        for (int decimals = 1; decimals <= MAX_DOUBLE_DECIMALS; decimals++) {
-            double digits = Math.rint(value * power);
-            if (Double.compare(digits / power, value) == 0) {
-                payload.addDecimal((long) digits, decimals);
-                return true;
-            }
-            power *= 10;
-        }
-        return false;
     }
 
     /** Keeps the number's own digits if they fit into a reading, and otherwise rounds it to a double. */

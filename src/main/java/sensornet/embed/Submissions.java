@@ -30,7 +30,7 @@ final class Submissions {
     /** With this many readings awaiting their commit, the program counts as flooding the peer. */
     private static final int FLOOD = 128;
     private static final int FULL_BATCH = CAPACITY / 4;
-    /** While the group commits nothing, readings must still reach the outbox, which saves them when the peer stops. */
+    /** While the group commits nothing, readings must still reach the outbox, which saves them if the peer fails. */
     private static final long MAX_HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private record Submission(byte[] payload, CompletableFuture<Void> future) {
@@ -68,6 +68,7 @@ final class Submissions {
     private long added;
     /** The value of {@link #added} just after the newest request for the last sequence number. */
     private long lastRequest;
+    private boolean isClosing;
     private boolean isRefusing;
     private Thread[] threads = {};
 
@@ -118,7 +119,8 @@ final class Submissions {
         if (isRefusing) {
             return CompletableFuture.failedFuture(outcomeUnknown());
         }
-        if (accepted == open.size() || unsent.size() == FULL_BATCH - 1) {
+        boolean fillsBatch = unsent.size() + 1 == FULL_BATCH;
+        if (accepted == open.size() || fillsBatch) {
             notifyAll();
         }
         Pending pending = new Pending(new CompletableFuture<>(), entrySize);
@@ -151,11 +153,11 @@ final class Submissions {
 
     /**
      * Lets readings gather until the previous ones are committed, as in Nagle's algorithm. A small batch costs every host nearly as much
-     * as a large one, because it is written to as many CSV files. Without a flood, nothing is held.
+     * as a large one, because it is written to as many CSV files.
      */
     private void holdDuringFlood() throws InterruptedException {
         long deadline = System.nanoTime() + MAX_HOLD_NANOS;
-        while (accepted >= FLOOD && unsent.size() < FULL_BATCH && deadline - System.nanoTime() > 0) {
+        while (accepted >= FLOOD && unsent.size() < FULL_BATCH && !isClosing && deadline - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
         }
     }
@@ -214,8 +216,10 @@ final class Submissions {
         notifyAll();
     }
 
-    /** Waits until the readings that were added so far are committed, or until the deadline in {@link System#nanoTime}. */
+    /** Stops holding readings back, and waits until those added so far are committed, or until the deadline in {@link System#nanoTime}. */
     synchronized void awaitCommitted(long deadline) throws InterruptedException {
+        isClosing = true;
+        notifyAll();
         long wanted = added;
         while (added - open.size() < wanted && deadline - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
@@ -223,6 +227,7 @@ final class Submissions {
     }
 
     synchronized void refuseMore() {
+        isClosing = true;
         isRefusing = true;
         notifyAll();
     }

@@ -23,9 +23,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -187,11 +190,28 @@ class EmbeddedLifecycleTest {
     }
 
     @Test
+    void readingsWithManyExtraFieldsFillTheQueueSooner() throws PeerFailure {
+        EmbeddedPeer peer = group.start("a", "--quorum", "2");
+        Map<String, Integer> wide = IntStream.range(1, 64).boxed().collect(Collectors.toMap(n -> "q" + n, n -> n));
+        AtomicInteger taken = new AtomicInteger();
+        Thread flood = new Thread(new FutureTask<>(() -> {
+            while (!peer.submit("s", wide).isDone()) {
+                taken.incrementAndGet();
+            }
+            return null;
+        }));
+        flood.start();
+        Await.until("the queue is full", () -> taken.get() >= 512 && flood.getState() == Thread.State.WAITING);
+        assertThat(taken).hasValue(512);
+    }
+
+    @Test
     void floodThatNoQuorumCommitsIsRecordedAfterARestart() throws PeerFailure {
         EmbeddedPeer alone = group.start("a", "--quorum", "2", "--keep-data", "--max-sensors", "1");
         submit(alone, "s", 1, 2_500);
         CompletableFuture<Void> refused = submit(alone, "other", 1, 1);
         Await.until("a refusal shows that the first readings have left the queue", refused::isCompletedExceptionally);
+        Await.until("a held reading leaves the queue without any commit", submit(alone, "other", 2, 2)::isCompletedExceptionally);
         submit(alone, "s", 2_501, 5_000);
         alone.close();
         assertThat(awaitReadings(listen(group.start("a", "--keep-data"), 1), 5_000)).hasSize(5_000).endsWith("s 5000");
