@@ -18,7 +18,7 @@ import java.util.zip.GZIPInputStream;
 
 /** Fetches the page and the files that it links and imports, as a browser with a cache does. */
 final class PageVisits {
-    private static final Pattern LINK = Pattern.compile("(?:src=|href=|from |import )['\"][./]*([\\w.]+\\.(?:js|css|svg))['\"]");
+    private static final Pattern LINK = Pattern.compile("(?:src=|href=|from |import )['\"]([\\w./]+\\.(?:js|css|svg))['\"]");
     private static final int STATUS_LINE_BYTES = 29;
 
     private final HttpClient http;
@@ -40,7 +40,8 @@ final class PageVisits {
             String path = paths.get(i);
             HttpResponse<byte[]> answer = get(path);
             answer.headers().firstValue("ETag").ifPresent(tag -> tags.put(path, tag));
-            List<String> linked = LINK.matcher(text(answer)).results().map(link -> "/" + link.group(1)).distinct().toList();
+            List<String> linked = LINK.matcher(text(answer)).results()
+                    .map(link -> peer.resolve(path).resolve(link.group(1)).getPath()).distinct().toList();
             paths.addAll(linked.stream().filter(link -> !paths.contains(link)).toList());
             bytes += STATUS_LINE_BYTES + answer.body().length;
             for (Map.Entry<String, List<String>> header : answer.headers().map().entrySet()) {
