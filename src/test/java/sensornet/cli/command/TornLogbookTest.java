@@ -52,6 +52,8 @@ class TornLogbookTest {
             peer.record(reading(-20));
             assertEquals(0, new PeerCommand(config -> 0, System.out, System.err).execute(List.of("alarm", "add", "freezer above -15",
                     "--peer", "127.0.0.1:" + peer.httpPort(), "--data-dir", dir.resolve("data").toString()), Map.of()));
+            // An earlier thaw would be written before this entry, which the truncation would then remove too.
+            Await.until("the logbook has the monitored sensor", () -> peer.get("/logbook?kind=alarm.sensor").contains("freezer"));
             thawAndRecover(peer, -10, -20);
         }
         Path logbook = dir.resolve("data/a/logbook");
