@@ -51,7 +51,7 @@ class BadInputIT {
             Pattern named = Pattern.compile("line " + line + "\\b");
             Await.until("the log names line " + line, () -> p.log().stream().anyMatch(l -> named.matcher(l).find()));
         }
-        Await.until("five lines and a value are counted", () -> HttpIT.get(p, "/metrics")
+        Await.until("five lines and a value are counted", () -> PeerHttp.get(p, "/metrics")
                 .contains("sensornet_dropped_total{reason=\"sensor_input_not_recorded\"} 6.0\n"));
     }
 

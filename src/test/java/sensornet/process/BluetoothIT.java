@@ -68,13 +68,13 @@ class BluetoothIT {
         AtomicInteger sent = new AtomicInteger();
         radio.scheduleWithFixedDelay(() -> send(OURS, -sent.incrementAndGet() / 10.0, 90, "b", "c"), 0, 500, TimeUnit.MILLISECONDS);
         send(THEIRS, 21, 10, "b", "c");
-        Await.until("all know the model", () -> HttpIT.get(far, "/sensors").contains("\"model\":\"Govee H5075\""));
+        Await.until("all know the model", () -> PeerHttp.get(far, "/sensors").contains("\"model\":\"Govee H5075\""));
         change(far, "name", OURS, "Freezer 1");
         change(far, "alarm", "add", "\"Freezer 1\" above 5");
         change(far, "alarm", "add", "\"Freezer 1\" silent for 20s");
-        Await.until("both hear it", () -> HttpIT.get(far, "/status").contains("\"hosts\":[\"b\",\"c\"]"));
+        Await.until("both hear it", () -> PeerHttp.get(far, "/status").contains("\"hosts\":[\"b\",\"c\"]"));
         Await.until("it is recorded for longer than a mute source is given", () -> far.csv().rowCount(OURS) > 20);
-        assertTrue(HttpIT.get(far, "/findings").contains("\"well\":true"), () -> HttpIT.get(far, "/findings"));
+        assertTrue(PeerHttp.get(far, "/findings").contains("\"well\":true"), () -> PeerHttp.get(far, "/findings"));
         assertEquals(0, peers.ask(far, "status").code());
 
         dying.kill9();
@@ -84,14 +84,14 @@ class BluetoothIT {
         List<String> expected = IntStream.rangeClosed(1, last).mapToObj(number -> String.valueOf(-number / 10.0)).toList();
         Await.until("no packet is missing", () -> temperatures(far).containsAll(expected));
         assertTrue(temperatures(far).size() < sent.get() + atDeath / 2, "without sharing, each packet before the death has two rows");
-        assertTrue(HttpIT.get(far, "/alarms/history").contains("\"alarms\":[]"), () -> HttpIT.get(far, "/alarms/history"));
-        Await.until("the loss is told", () -> HttpIT.get(near, "/findings").contains("shared sensor Freezer 1: only one host is left"));
-        assertFalse(HttpIT.get(near, "/findings").matches("(?s).*(Weak battery|shared sensors).*"), "of the neighbour's thermometer");
+        assertTrue(PeerHttp.get(far, "/alarms/history").contains("\"alarms\":[]"), () -> PeerHttp.get(far, "/alarms/history"));
+        Await.until("the loss is told", () -> PeerHttp.get(near, "/findings").contains("shared sensor Freezer 1: only one host is left"));
+        assertFalse(PeerHttp.get(near, "/findings").matches("(?s).*(Weak battery|shared sensors).*"), "of the neighbour's thermometer");
 
         change(far, "name", THEIRS, "Attic");
-        Await.until("a named one counts", () -> HttpIT.get(near, "/findings").contains("Weak battery: Attic"));
+        Await.until("a named one counts", () -> PeerHttp.get(near, "/findings").contains("Weak battery: Attic"));
         radio.shutdownNow();
-        Await.until("a dead one rings", Duration.ofMinutes(2), () -> HttpIT.get(far, "/alarms/history").contains("\"kind\":\"silent\""));
+        Await.until("a dead one rings", Duration.ofMinutes(2), () -> PeerHttp.get(far, "/alarms/history").contains("\"kind\":\"silent\""));
     }
 
     @Test
@@ -121,10 +121,10 @@ class BluetoothIT {
             browser.awaitText(ours, "^Freezer 1.*Limit ≤ -15 °C");
             browser.awaitText(".place", "Cellar");
             browser.screenshot(Path.of("target/screenshots/thermometer-named.png"));
-            assertThat(HttpIT.get(host, "/alarms")).contains("above -15 for 20m");
+            assertThat(PeerHttp.get(host, "/alarms")).contains("above -15 for 20m");
             browser.press("#tiles", "Not mine");
             browser.await("one plain tile is left", "document.querySelectorAll('.tile, .offer').length === 1");
-            assertThat(HttpIT.get(host, "/catalog")).contains("\"pattern\":\"" + THEIRS + "\",\"stop_recording\":true");
+            assertThat(PeerHttp.get(host, "/catalog")).contains("\"pattern\":\"" + THEIRS + "\",\"stop_recording\":true");
             assertEquals(List.of(), browser.errors());
         }
     }
@@ -135,14 +135,14 @@ class BluetoothIT {
         Peers.awaitOneGroup(List.of(host));
         send(OURS, -18.5, 90, "a");
         send(THEIRS, 21.3, 10, "a");
-        Await.until("both are counted", () -> HttpIT.get(host, "/findings").contains("2 Bluetooth thermometers"));
+        Await.until("both are counted", () -> PeerHttp.get(host, "/findings").contains("2 Bluetooth thermometers"));
         change(host, "name", OURS, "Attic");
-        for (String view : List.of(HttpIT.get(host, "/findings"), peers.ask(host, "summary", "show").out())) {
+        for (String view : List.of(PeerHttp.get(host, "/findings"), peers.ask(host, "summary", "show").out())) {
             assertTrue(view.contains("1 Bluetooth thermometer with no name or alarm rule"), view);
             assertTrue(view.contains("Attic"), view);
             assertFalse(view.contains(THEIRS), view);
         }
-        assertThat(HttpIT.get(host, "/sensors")).contains("\"model\":\"Bluetooth thermometer\"");
+        assertThat(PeerHttp.get(host, "/sensors")).contains("\"model\":\"Bluetooth thermometer\"");
     }
 
     @Test
@@ -155,10 +155,10 @@ class BluetoothIT {
         Await.until("both have heard it for a while", () -> hearing.csv().rowCount(OURS) > 10);
         change(hearing, "alarm", "add", OURS + " above 5");
         inRange.set(new String[] {"a"});
-        Await.until("the group is told", () -> HttpIT.get(hearing, "/findings").contains("b no longer hears any Bluetooth thermometer"));
+        Await.until("the group is told", () -> PeerHttp.get(hearing, "/findings").contains("b no longer hears any Bluetooth thermometer"));
         assertEquals(0, peers.ask(hearing, "status").code());
         change(hearing, "alarm", "remove", OURS + " above 5");
-        Await.until("an unwatched one does not count", () -> !HttpIT.get(hearing, "/findings").contains("bluetooth_quiet"));
+        Await.until("an unwatched one does not count", () -> !PeerHttp.get(hearing, "/findings").contains("bluetooth_quiet"));
     }
 
     @Test
@@ -169,9 +169,9 @@ class BluetoothIT {
         PeerProcess host = start("a", true);
         Await.until("the script has failed three times", () -> starts.toFile().length() >= 3 * "start\n".length());
         assertEquals(1, host.log().stream().filter(line -> line.endsWith("Sensor a: " + missing)).count());
-        Await.until("the group is told", () -> HttpIT.get(host, "/findings").contains("bluetooth_deaf"));
+        Await.until("the group is told", () -> PeerHttp.get(host, "/findings").contains("bluetooth_deaf"));
         Files.delete(problem);
-        Await.until("it listens", () -> !HttpIT.get(host, "/findings").contains("bluetooth_deaf"));
+        Await.until("it listens", () -> !PeerHttp.get(host, "/findings").contains("bluetooth_deaf"));
         assertTrue(host.log().stream().anyMatch(line -> line.endsWith("listening " + BOTH)), "the script gets the addresses");
     }
 
@@ -183,7 +183,7 @@ class BluetoothIT {
         send(THEIRS, 21.3, 10, "a");
         Await.until("both are recorded", () -> host.csv().rowCount(THEIRS) > 0);
         change(host, "alarm", "add", OURS + " above -15");
-        Await.until("its battery counts", () -> HttpIT.get(host, "/findings").contains("Weak battery: " + OURS));
+        Await.until("its battery counts", () -> PeerHttp.get(host, "/findings").contains("Weak battery: " + OURS));
 
         Path etc = Files.createDirectory(peers.dir().resolve("etc"));
         Files.write(etc.resolve("peer.env"), List.of("PEER_PEER_ID=a", "PEER_SENSOR=bluetooth",

@@ -34,8 +34,8 @@ class BufferingProxyIT {
                 Peers.awaitOneGroup(List.of(peer));
                 String said = peers.ask(peer, "alarm", "test").out();
                 Await.until("the message arrives, of which the command says: " + said, () -> !ntfy.titled("Test").isEmpty());
-                Await.until("the buttons fail", () -> HttpIT.get(peer, "/findings").contains("channel_failing"));
-                String findings = HttpIT.get(peer, "/findings");
+                Await.until("the buttons fail", () -> PeerHttp.get(peer, "/findings").contains("channel_failing"));
+                String findings = PeerHttp.get(peer, "/findings");
                 assertTrue(findings.contains("proxy_buffering off"), findings);
             } finally {
                 proxy.stop(0);

@@ -82,9 +82,9 @@ class ButtonsIT {
                     .toString().matches("(?s).*you\\.\nLast values, on \\d+ \\w+ \\d\\d:\\d\\d:\nfreezer: -12 °C.*\nattic: 9 °C.*")));
         }
         for (PeerProcess host : all) {
-            Await.until("one line", () -> HttpIT.get(host, "/findings").contains("the ntfy server: alarms cannot reach you"));
-            assertEquals(1, HttpIT.get(host, "/findings").split("\"kind\": ?\"channel_").length - 1);
-            assertThat(HttpIT.get(host, "/metrics")).contains("sensornet_channels_failing 1");
+            Await.until("one line", () -> PeerHttp.get(host, "/findings").contains("the ntfy server: alarms cannot reach you"));
+            assertEquals(1, PeerHttp.get(host, "/findings").split("\"kind\": ?\"channel_").length - 1);
+            assertThat(PeerHttp.get(host, "/metrics")).contains("sensornet_channels_failing 1");
         }
     }
 
@@ -118,7 +118,7 @@ class ButtonsIT {
             Map<?, ?> alarm = await(ntfy, "Alarm: freezer");
             all.get(0).feed(List.of("{\"sensor\":\"freezer\",\"temperature\":-10}"));
             // The alarms get a row a moment after the files do.
-            Await.until("both have judged it", () -> all.stream().allMatch(peer -> HttpIT.get(peer, "/alarms").contains("is at -10 ")));
+            Await.until("both have judged it", () -> all.stream().allMatch(peer -> PeerHttp.get(peer, "/alarms").contains("is at -10 ")));
             ntfy.tap(alarm, "Acknowledge");
             assertThat((String) await(ntfy, "Acknowledged").get("message")).contains("freezer is at -10 °C");
 

@@ -3,6 +3,8 @@ package sensornet.process;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 import sensornet.Needs;
 
@@ -12,6 +14,15 @@ final class Commands {
     }
 
     private Commands() {
+    }
+
+    /** Returns what a command has written to the file so far, or "" if the file does not exist yet. */
+    static String text(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            return "";
+        }
     }
 
     /** Fails the test if the command does. */

@@ -79,14 +79,14 @@ class CompatibilityIT {
 
     /** For each question the status, and then the parts that a later release must give too. */
     private static Map<String, List<String>> answers(OldRelease release, PeerProcess peer, PeerProcess.Launch launch) {
-        Await.until("it is ready and knows its sensors", () -> HttpIT.get(peer, "/readyz").startsWith("200")
-                && Stream.of("attic", "hall").allMatch(HttpIT.get(peer, "/sensors")::contains));
+        Await.until("it is ready and knows its sensors", () -> PeerHttp.get(peer, "/readyz").startsWith("200")
+                && Stream.of("attic", "hall").allMatch(PeerHttp.get(peer, "/sensors")::contains));
         Map<String, List<String>> answers = new LinkedHashMap<>();
         Stream.concat(SAME_BYTES.stream(), release == OldRelease.V0_1_0 ? Stream.empty() : SAME_BYTES_SINCE_0_2.stream())
-                .forEach(path -> answers.put(path, parts(HttpIT.get(peer, path), Set::of)));
-        SAME_MEMBERS.forEach(path -> answers.put(path, parts(HttpIT.get(peer, path), CompatibilityIT::members)));
-        answers.put("/", parts(HttpIT.get(peer, "/"), page -> Set.of()));
-        answers.put("/metrics", parts(HttpIT.get(peer, "/metrics"), text -> find("(?m)^# TYPE .*", text)));
+                .forEach(path -> answers.put(path, parts(PeerHttp.get(peer, path), Set::of)));
+        SAME_MEMBERS.forEach(path -> answers.put(path, parts(PeerHttp.get(peer, path), CompatibilityIT::members)));
+        answers.put("/", parts(PeerHttp.get(peer, "/"), page -> Set.of()));
+        answers.put("/metrics", parts(PeerHttp.get(peer, "/metrics"), text -> find("(?m)^# TYPE .*", text)));
         for (String format : List.of("csv", "json", "influx")) {
             answers.put("tail " + format, List.of("200", run(launch, "tail", "--peer", peer.httpAddress(), "--format", format)));
         }

@@ -53,19 +53,19 @@ class CoverageIT {
         run(lab1, "retire", "Freezer 1");
         run(lab1, "name", "lab1-3", "Freezer 1");
         reads("lab1", 21);
-        Await.until("it is recorded", () -> HttpIT.get(lab1, "/readings").contains(",lab1,21,"));
+        Await.until("it is recorded", () -> PeerHttp.get(lab1, "/readings").contains(",lab1,21,"));
         reads("lab1-2", -19);
-        Await.until("the later value shows", () -> HttpIT.get(lab1, "/sensors").contains("\"temperature_c\":-19"));
-        assertThat(HttpIT.get(lab1, "/sensors")).doesNotContain("\"temperature_c\":21");
-        assertThat(HttpIT.get(lab1, "/alarms")).contains("\"alarms\":[]");
-        assertTrue(HttpIT.get(lab1, "/alarms/limits?sensor=lab1").contains("above -15"), "the chart has its limit");
+        Await.until("the later value shows", () -> PeerHttp.get(lab1, "/sensors").contains("\"temperature_c\":-19"));
+        assertThat(PeerHttp.get(lab1, "/sensors")).doesNotContain("\"temperature_c\":21");
+        assertThat(PeerHttp.get(lab1, "/alarms")).contains("\"alarms\":[]");
+        assertTrue(PeerHttp.get(lab1, "/alarms/limits?sensor=lab1").contains("above -15"), "the chart has its limit");
         assertThat(run(lab1, "calibrate", "Freezer 1", "--offset", "0.1")).contains("(lab1-3)");
 
         PeerProcess old = start("lab0", OldRelease.V0_9_0.launch());
         Peers.awaitOneGroup(List.of(lab1, old));
-        Await.until("both agree", () -> HttpIT.get(lab1, "/logbook").contains("Freezer 1 is at 21"));
+        Await.until("both agree", () -> PeerHttp.get(lab1, "/logbook").contains("Freezer 1 is at 21"));
         old.terminate();
-        Await.until("the alarm ends", () -> HttpIT.get(lab1, "/logbook").contains("its probe lab1 is retired"));
+        Await.until("the alarm ends", () -> PeerHttp.get(lab1, "/logbook").contains("its probe lab1 is retired"));
     }
 
     @Test
@@ -99,7 +99,7 @@ class CoverageIT {
             browser.press("dialog", "Snooze");
             browser.awaitText("#done .confirmation", "^Snoozed Freezer 1");
             browser.awaitText("#done .warning", "Warning: the rule for Freezer");
-            assertThat(HttpIT.get(lab1, "/alarms")).contains("\"sensor_only\":true");
+            assertThat(PeerHttp.get(lab1, "/alarms")).contains("\"sensor_only\":true");
             picture("kept-warning");
             browser.press("#done .warning", "×");
             browser.await("the warning is dismissed", "!document.querySelector('#done .warning')");

@@ -49,7 +49,7 @@ class DefrostIT {
 
     private static void reads(PeerProcess peer, int value) throws IOException {
         peer.feed(List.of(reading("freezer", value)));
-        Await.until("it has the value", () -> HttpIT.get(peer, "/sensors").contains("\"temperature_c\":" + value));
+        Await.until("it has the value", () -> PeerHttp.get(peer, "/sensors").contains("\"temperature_c\":" + value));
     }
 
     @Test
@@ -64,7 +64,7 @@ class DefrostIT {
             change(first, "alarm", "add", "freezer above -15");
             change(first, DEFROST);
             reads(first, 15);
-            all.forEach(peer -> Await.until("it has been warm", () -> HttpIT.get(peer, "/alarms").contains("\"was_beyond_limit\":true")));
+            all.forEach(peer -> Await.until("it has been warm", () -> PeerHttp.get(peer, "/alarms").contains("\"was_beyond_limit\":true")));
             assertThat(ask(first, "alarm", "list").out()).contains("and recovers (yearly defrost)");
             Jar.Ended status = ask(first, "status");
             assertTrue(status.out().lines().anyMatch(line -> line.matches("! ALARM: freezer is at 15 .* .in maintenance.")), status::out);
@@ -78,7 +78,7 @@ class DefrostIT {
             Await.until("the quiet message", () -> !ntfy.titled("Watched again: freezer").isEmpty());
             Map<?, ?> message = ntfy.titled("Watched again: freezer").get(0);
             assertEquals(2.0, message.get("priority"));
-            String report = HttpIT.get(again.get(1), "/report?from=" + begin + "&to=" + Instant.now().plusSeconds(60));
+            String report = PeerHttp.get(again.get(1), "/report?from=" + begin + "&to=" + Instant.now().plusSeconds(60));
             assertTrue(report.contains("yearly defrost</bdi>”) for all of that time.") && !report.contains("There was no alarm"), report);
             assertTrue(report.contains("#s1 { --sensor: \"freezer\"; }"), "continued sheets name the sensor");
 
@@ -117,7 +117,7 @@ class DefrostIT {
 
             beginDefrost(browser);
             reads(peer, 15);
-            Await.until("it has been warm", () -> HttpIT.get(peer, "/alarms").contains("\"was_beyond_limit\":true"));
+            Await.until("it has been warm", () -> PeerHttp.get(peer, "/alarms").contains("\"was_beyond_limit\":true"));
             browser.awaitText(TILE + ".maintenance .big", "^15");
             look(browser, "warm");
             reads(peer, -19);
@@ -148,7 +148,7 @@ class DefrostIT {
 
             peer.feed(List.of(reading("f2", 12), reading("f3", 4)));
             reads(peer, -5);
-            Await.until("programs see three alarms", () -> HttpIT.get(peer, "/sensors").split("\"state\":\"alarm\"").length == 4);
+            Await.until("programs see three alarms", () -> PeerHttp.get(peer, "/sensors").split("\"state\":\"alarm\"").length == 4);
             browser.awaitText("#health.bad #head", "^Alarm: Freezer 1 is at -5");
             browser.awaitText("#alarms li > div .instruction", "Move the boxes");
             browser.awaitText("#maintenance li", "^" + MAINTENANCE_LINE + "$");
@@ -241,7 +241,7 @@ class DefrostIT {
             reads(standby, -4);
             Await.until("the frost raises an alarm", Await.PATIENCE.multipliedBy(3),
                     () -> siren.requests().stream().anyMatch(request -> request.body().contains("below 2")));
-            String logbook = HttpIT.get(standby, "/logbook");
+            String logbook = PeerHttp.get(standby, "/logbook");
             assertTrue(logbook.contains("a limit that the maintenance does not explain"), logbook);
             assertFalse(logbook.contains("had to take over"), logbook);
         }
@@ -256,20 +256,20 @@ class DefrostIT {
         change(present, "instruct", "freezer", "Move the boxes.");
         change(present, DEFROST);
         reads(present, 15);
-        Await.until("it has been warm", () -> HttpIT.get(present, "/alarms").contains("\"was_beyond_limit\":true"));
+        Await.until("it has been warm", () -> PeerHttp.get(present, "/alarms").contains("\"was_beyond_limit\":true"));
         present.terminate();
         assertEquals(0, present.exitCode());
 
         PeerProcess old = start("a", OldRelease.V0_8_0.launch());
         Peers.awaitOneGroup(List.of(old));
-        Await.until("it is a plain snooze there", () -> HttpIT.get(old, "/alarms").contains("\"snoozes\":[{\"sensor\":\"freezer\""));
-        assertThat(HttpIT.get(old, "/logbook")).contains("Move the boxes.");
+        Await.until("it is a plain snooze there", () -> PeerHttp.get(old, "/alarms").contains("\"snoozes\":[{\"sensor\":\"freezer\""));
+        assertThat(PeerHttp.get(old, "/logbook")).contains("Move the boxes.");
         Jar.Ended refused = ask(old, DEFROST);
         assertTrue(refused.code() != 0 && refused.err().contains("upgrade"), refused.err());
 
         PeerProcess other = start("b", PeerProcess.Launch.PLAIN);
         Peers.awaitOneGroup(List.of(old, other));
         assertThat(ask(other, DEFROST).err()).contains("before 0.9.0: upgrade a");
-        Await.until("the text has outlasted it", () -> HttpIT.get(other, "/sensors").contains("\"instruction\":\"Move the boxes.\""));
+        Await.until("the text has outlasted it", () -> PeerHttp.get(other, "/sensors").contains("\"instruction\":\"Move the boxes.\""));
     }
 }

@@ -54,7 +54,7 @@ class DemoIT {
         assertThat(said().lines().findFirst().orElseThrow()).contains("mock readings");
         assertThat(said()).containsPattern("(?s)Peer peer. failed.*Sent COORDINATOR.*became the Group Leader"
                 + ".*Freezer 1 is at -14.2 °C, above -15 °C.*identical up to sequence \\d{5,6}\n");
-        assertEquals(1, count("Alarm: ", LauncherIT.text(labs().get(0).resolve("phone"))));
+        assertEquals(1, count("Alarm: ", Commands.text(labs().get(0).resolve("phone"))));
 
         String page = said().replaceAll("(?s).*Open this address: (http://127\\.0\\.0\\.1:\\d+/)#change=.*", "$1");
         assertThat(said()).contains(": " + page + "#view=hosts\n");
@@ -113,6 +113,6 @@ class DemoIT {
     }
 
     private String said() {
-        return LauncherIT.text(peers.dir().resolve("demo.out"));
+        return Commands.text(peers.dir().resolve("demo.out"));
     }
 }

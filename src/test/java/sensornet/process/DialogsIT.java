@@ -135,7 +135,7 @@ class DialogsIT {
         browser.press(FREEZER, "End maintenance");
         browser.awaitText("dialog[open]", "still out of range, so ending maintenance now raises an alarm");
         assertSoftlyThatDialogFits("End maintenance");
-        assertThat(HttpIT.get(host, "/alarms")).contains("\"until_recovered\":true");
+        assertThat(PeerHttp.get(host, "/alarms")).contains("\"until_recovered\":true");
         browser.press("dialog", "End anyway");
         browser.awaitText("#health.bad #head", "^Alarm: freezer1");
     }

@@ -120,7 +120,7 @@ class DifferentialIT {
     }
 
     private static String queried(PeerProcess peer, String sensor, String quantity) {
-        String answer = HttpIT.get(peer, "/query?format=csv&points=1&sensor=" + sensor + "&quantity=" + quantity);
+        String answer = PeerHttp.get(peer, "/query?format=csv&points=1&sensor=" + sensor + "&quantity=" + quantity);
         return !answer.startsWith("200") || answer.strip().endsWith(",") ? ""
                 : quantity + '=' + answer.strip().substring(answer.lastIndexOf(',') + 1);
     }
@@ -137,11 +137,11 @@ class DifferentialIT {
                     .collect(Collectors.joining(" ")));
             assertEquals(200, port.post("/in/" + END, "{\"input\":" + statuses.size() + "}"));
         }
-        Await.until("it has written all", () -> HttpIT.get(port.peer(), "/readings?format=json&sensor=" + END)
+        Await.until("it has written all", () -> PeerHttp.get(port.peer(), "/readings?format=json&sensor=" + END)
                 .contains("\"input\":" + inputs.size()));
         Map<String, Outcome> outcomes = new LinkedHashMap<>();
         List<Row> rows = new ArrayList<>();
-        for (String line : HttpIT.get(port.peer(), "/readings?format=json").substring("200 ".length()).lines().toList()) {
+        for (String line : PeerHttp.get(port.peer(), "/readings?format=json").substring("200 ".length()).lines().toList()) {
             String input = inputs.get(outcomes.size());
             Row row = row(line.replace(id(input), "@"));
             if (!row.sensor().equals(END)) {

@@ -135,7 +135,7 @@ class DrillIT {
     private void theSenderDiesInTheDrill(Instant due) throws IOException {
         Commands.run("sh", "-c", "kill -STOP " + ntfy.pid());
         clock.set(Duration.between(Instant.now(), due).toSeconds());
-        Await.until("the drill begins", () -> HttpIT.get(host(), "/logbook?kind=notify.drill").contains("obstacle"));
+        Await.until("the drill begins", () -> PeerHttp.get(host(), "/logbook?kind=notify.drill").contains("obstacle"));
         kill("c");
         Commands.run("sh", "-c", "kill -CONT " + ntfy.pid());
         start("c"); // Otherwise its alarm would interrupt the drill before the third phone.
@@ -217,7 +217,7 @@ class DrillIT {
     }
 
     private String findings() {
-        return HttpIT.get(host(), "/findings");
+        return PeerHttp.get(host(), "/findings");
     }
 
     private Map<?, ?> shown() {

@@ -167,6 +167,6 @@ class ExamplesIT {
     }
 
     private String output() {
-        return LauncherIT.text(peers.dir().resolve("out"));
+        return Commands.text(peers.dir().resolve("out"));
     }
 }

@@ -195,7 +195,7 @@ class FieldChoiceIT {
         for (String field : List.of("temp_current", "temp", "temp_current")) {
             reader.post("/in/hall", "{\"" + field + "\":1}");
             String source = "\"temperature_c\":{\"field\":\"" + field + "\",\"alias\":\"temp_current\"";
-            Await.until(field + " is the source", () -> HttpIT.get(host, "/sensors").contains(source));
+            Await.until(field + " is the source", () -> PeerHttp.get(host, "/sensors").contains(source));
         }
     }
 
@@ -229,7 +229,7 @@ class FieldChoiceIT {
         run("name", "hall", "Lobby");
         run("alarm", "add", "Lobby temperature_c below 10 until 12");
         Await.until("the alarm has moved to the new rule",
-                () -> HttpIT.get(host, "/alarms").matches("(?s).*\"alarms\":\\[[^\\]]*Lobby temperature_c below.*"));
+                () -> PeerHttp.get(host, "/alarms").matches("(?s).*\"alarms\":\\[[^\\]]*Lobby temperature_c below.*"));
         run("name", "hall", "Foyer");
         String list = run("alarm", "list");
         assertTrue(list.contains("Foyer temperature_c below") && list.contains("ALARM: "), list);
@@ -245,7 +245,7 @@ class FieldChoiceIT {
     }
 
     private boolean isInDoubt(String id) {
-        return HttpIT.get(host, "/findings").contains(id + " may show wrong values");
+        return PeerHttp.get(host, "/findings").contains(id + " may show wrong values");
     }
 
     private void answer(String sensor, String column, String action) {

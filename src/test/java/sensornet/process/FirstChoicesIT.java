@@ -44,12 +44,12 @@ class FirstChoicesIT {
         send(present, "fz2", THAWED);
         awaitAlarms(present, "fz1", "fz2");
         for (String asked : List.of("/query?format=csv&", "/export?", "/export?every=1d&stat=max&", "/history?")) {
-            String answer = HttpIT.get(present.peer(), asked + "sensor=fz2&quantity=freezer_temp");
+            String answer = PeerHttp.get(present.peer(), asked + "sensor=fz2&quantity=freezer_temp");
             assertTrue(answer.startsWith("200") && answer.contains("-3.5"), asked + ": " + answer);
         }
-        assertThat(HttpIT.get(present.peer(), "/report?format=csv&sensor=fz2&from=" + LocalDate.now().minusDays(1))).contains("freezer");
-        assertThat(HttpIT.get(present.peer(), "/query?format=csv&sensor=fz2&quantity=temperature_c")).contains("-3.5");
-        assertThat(HttpIT.get(present.peer(), "/query?sensor=fz-room&quantity=freezer_temp")).doesNotStartWith("200");
+        assertThat(PeerHttp.get(present.peer(), "/report?format=csv&sensor=fz2&from=" + LocalDate.now().minusDays(1))).contains("freezer");
+        assertThat(PeerHttp.get(present.peer(), "/query?format=csv&sensor=fz2&quantity=temperature_c")).contains("-3.5");
+        assertThat(PeerHttp.get(present.peer(), "/query?sensor=fz-room&quantity=freezer_temp")).doesNotStartWith("200");
     }
 
     @Test
@@ -68,7 +68,7 @@ class FirstChoicesIT {
         keeper.peer().resume();
         answer.join();
         awaitAlarms(keeper, "fz1");
-        assertThat(HttpIT.get(keeper.peer(), "/readings?sensor=fz1&quantity=temperature_c")).doesNotContain("-3.5");
+        assertThat(PeerHttp.get(keeper.peer(), "/readings?sensor=fz1&quantity=temperature_c")).doesNotContain("-3.5");
     }
 
     @Test
@@ -84,7 +84,7 @@ class FirstChoicesIT {
         send(again, "frame", "Box temp: 16 C");
         send(again, "frame", "Bed temp: -2.5 C");
         awaitAlarms(again, "frame");
-        String column = HttpIT.get(again.peer(), "/readings?sensor=frame&quantity=temperature_c");
+        String column = PeerHttp.get(again.peer(), "/readings?sensor=frame&quantity=temperature_c");
         assertTrue(column.contains("16.5"), column);
         assertFalse(column.matches("(?s).*\\D2\\.5.*"), "the column is the box's: " + column); // not the seconds of a time, as in 12.5
         again.peer().awaitLogged("has the same claim to temperature_c");
@@ -117,7 +117,7 @@ class FirstChoicesIT {
 
         DevicePort present = start("a", "data", PeerProcess.Launch.PLAIN);
         send(present, "bed", "{\"temp_bed1F\":41}");
-        assertThat(HttpIT.get(present.peer(), "/findings")).contains("bed:map=temp_bed1f:temperature_f");
+        assertThat(PeerHttp.get(present.peer(), "/findings")).contains("bed:map=temp_bed1f:temperature_f");
         assertEquals(0, Jar.run("status", "--peer", present.peer().httpAddress()).code());
         send(present, "bed", "{\"temp_bed1F\":28}");
         awaitAlarms(present, "bed");
@@ -125,7 +125,7 @@ class FirstChoicesIT {
         change(present, "hide", "bed");
         change(present, "hide", "shed");
         Await.until("of two hidden sensors only the watched one is in doubt, under its name", () -> {
-            String findings = HttpIT.get(present.peer(), "/findings");
+            String findings = PeerHttp.get(present.peer(), "/findings");
             return findings.contains("Seedlings may show wrong values") && !findings.contains("shed:map");
         });
         present.peer().terminate();
@@ -133,7 +133,7 @@ class FirstChoicesIT {
 
         DevicePort told = start("a", "data", PeerProcess.Launch.PLAIN, "--sensor-option", "bed:map=temp_bed1f:temperature_f");
         send(told, "bed", "{\"temp_bed1F\":28}");
-        Await.until("the trouble ends", () -> !HttpIT.get(told.peer(), "/findings").contains("reading_in_doubt"));
+        Await.until("the trouble ends", () -> !PeerHttp.get(told.peer(), "/findings").contains("reading_in_doubt"));
     }
 
     @Test
@@ -149,8 +149,8 @@ class FirstChoicesIT {
         send(present, "barn", both);
         send(present, "hall", both);
         String option = "hall:map=current_temperature:temperature";
-        Await.until("it asks", () -> HttpIT.get(present.peer(), "/findings").contains(option));
-        assertThat(HttpIT.get(present.peer(), "/findings")).doesNotContain("barn:map");
+        Await.until("it asks", () -> PeerHttp.get(present.peer(), "/findings").contains(option));
+        assertThat(PeerHttp.get(present.peer(), "/findings")).doesNotContain("barn:map");
         present.peer().terminate();
         assertEquals(0, present.peer().exitCode());
 
@@ -159,7 +159,7 @@ class FirstChoicesIT {
         send(told, "barn", both);
         send(told, "hall", both);
         awaitAlarms(told, "hall");
-        Await.until("the trouble ends", () -> !HttpIT.get(told.peer(), "/findings").contains("reading_in_doubt"));
+        Await.until("the trouble ends", () -> !PeerHttp.get(told.peer(), "/findings").contains("reading_in_doubt"));
     }
 
     @Test
@@ -187,11 +187,11 @@ class FirstChoicesIT {
         send(present, "fz4", backlog.formatted(now - 1, now, -6));
         awaitAlarms(present, "fz2", "fz3-normal", "fz4");
         Await.until("it asks about all three", () -> Stream.of("hall:map", "bed:map", "fz1:map=temp:temperature")
-                .allMatch(HttpIT.get(present.peer(), "/findings")::contains));
+                .allMatch(PeerHttp.get(present.peer(), "/findings")::contains));
         send(present, "hall", "{\"current_temperature\":-20}");
         send(present, "bed", "{\"bed_temperature\":-20}");
         Await.until("the fields have returned", () -> Stream.of("hall:map", "bed:map")
-                .noneMatch(HttpIT.get(present.peer(), "/findings")::contains));
+                .noneMatch(PeerHttp.get(present.peer(), "/findings")::contains));
     }
 
     @Test
@@ -216,8 +216,8 @@ class FirstChoicesIT {
         send(upgraded, "stat", "{\"temp\":-25}");
         IntStream.range(0, 5).forEach(i -> send(upgraded, "hall", "{\"door\":1}"));
         List<String> answers = List.of("gw:map=label:name", "stat:map=temp_current:temperature", "hall:map=door:door");
-        Await.until("it asks about all three", () -> answers.stream().allMatch(HttpIT.get(upgraded.peer(), "/findings")::contains));
-        assertThat(HttpIT.get(upgraded.peer(), "/findings")).doesNotContain("replaced:map");
+        Await.until("it asks about all three", () -> answers.stream().allMatch(PeerHttp.get(upgraded.peer(), "/findings")::contains));
+        assertThat(PeerHttp.get(upgraded.peer(), "/findings")).doesNotContain("replaced:map");
         upgraded.peer().terminate();
         assertEquals(0, upgraded.peer().exitCode());
 
@@ -253,7 +253,7 @@ class FirstChoicesIT {
 
     private static void awaitAlarms(DevicePort port, String... sensors) {
         Await.until("just " + List.of(sensors) + " ring", () -> {
-            Map<?, ?> board = (Map<?, ?>) JsonReader.read(HttpIT.get(port.peer(), "/alarms").substring("200 ".length()));
+            Map<?, ?> board = (Map<?, ?>) JsonReader.read(PeerHttp.get(port.peer(), "/alarms").substring("200 ".length()));
             return ((List<?>) board.get("alarms")).stream().map(alarm -> (Map<?, ?>) alarm)
                     .filter(alarm -> "limit".equals(alarm.get("kind"))).map(alarm -> "" + alarm.get("sensor")).sorted().toList()
                     .equals(List.of(sensors));

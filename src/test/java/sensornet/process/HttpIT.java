@@ -3,6 +3,9 @@ package sensornet.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.process.PeerHttp.get;
+import static sensornet.process.PeerHttp.port;
+import static sensornet.process.PeerHttp.status;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -16,14 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import sensornet.json.JsonReader;
 
 /** What a peer says over HTTP. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class HttpIT {
-    /** Each client keeps its connection, and a peer takes only 64. */
-    private static final java.net.http.HttpClient CLIENT = java.net.http.HttpClient.newHttpClient();
-
     private static final List<String> QUIET = List.of("--sensor", "none");
 
     @RegisterExtension
@@ -157,30 +156,8 @@ class HttpIT {
 
     // ---- helpers
 
-    static int port(PeerProcess peer) {
-        return Integer.parseInt(peer.httpAddress().replaceAll(".*:", ""));
-    }
-
-    static Map<?, ?> status(PeerProcess peer) {
-        return (Map<?, ?>) JsonReader.read(get(peer, "/status").substring(4));
-    }
-
     private static Object at(Map<?, ?> map, String first, String second) {
         return ((Map<?, ?>) map.get(first)).get(second);
-    }
-
-    /** The status, a blank, and the body. */
-    static String get(PeerProcess peer, String path) {
-        try {
-            java.net.http.HttpResponse<String> response = CLIENT.send(
-                    java.net.http.HttpRequest.newBuilder(java.net.URI.create("http://" + peer.httpAddress() + path)).build(),
-                    java.net.http.HttpResponse.BodyHandlers.ofString());
-            return response.statusCode() + " " + response.body();
-        } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new AssertionError("interrupted", e);
-        }
     }
 
     /** What comes until the peer ends the connection. */

@@ -59,7 +59,7 @@ class HungAlarmThreadIT {
 
         debugger.dispose();
         Await.until("the host answers again", () -> status("/alarms").join() == 200);
-        assertThat(HttpIT.get(host, "/alarms")).contains("\"snoozes\":[]");
+        assertThat(PeerHttp.get(host, "/alarms")).contains("\"snoozes\":[]");
     }
 
     @Test
@@ -98,9 +98,10 @@ class HungAlarmThreadIT {
         start();
         PeerProcess other = peers.startPlain("b", List.of("--sensor", "none"));
         Peers.awaitOneGroup(List.of(host, other));
-        Await.until("both are ready", () -> Stream.of(host, other).allMatch(one -> HttpIT.get(one, "/readyz?commands").startsWith("200")));
+        Await.until("both are ready",
+                () -> Stream.of(host, other).allMatch(one -> PeerHttp.get(one, "/readyz?commands").startsWith("200")));
         VirtualMachine debugger = hang();
-        assertEquals("503 it is stalled\n", HttpIT.get(host, "/readyz?commands"));
+        assertEquals("503 it is stalled\n", PeerHttp.get(host, "/readyz?commands"));
 
         Path report = peers.dir().resolve("report.html");
         peers.execute(List.of("report", "--from", Instant.now().minusSeconds(600).toString(), "--output", report.toString()));

@@ -48,9 +48,9 @@ class ImportIT {
         leader.feed(List.of(line("marker", Instant.now(), 5)));
         Peers.awaitSameRows(4, all);
         for (PeerProcess peer : all) {
-            Await.until("the marker's alarm", () -> HttpIT.get(peer, "/alarms").contains("\"sensor\":\"marker\""));
-            assertFalse(HttpIT.get(peer, "/alarms").contains("\"sensor\":\"freezer\""), HttpIT.get(peer, "/alarms"));
-            assertFalse(HttpIT.get(peer, "/sensors").matches("(?s).*17\\.25(?!\\d*Z).*"), HttpIT.get(peer, "/sensors"));
+            Await.until("the marker's alarm", () -> PeerHttp.get(peer, "/alarms").contains("\"sensor\":\"marker\""));
+            assertFalse(PeerHttp.get(peer, "/alarms").contains("\"sensor\":\"freezer\""), PeerHttp.get(peer, "/alarms"));
+            assertFalse(PeerHttp.get(peer, "/sensors").matches("(?s).*17\\.25(?!\\d*Z).*"), PeerHttp.get(peer, "/sensors"));
         }
     }
 }

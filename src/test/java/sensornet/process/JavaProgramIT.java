@@ -199,6 +199,6 @@ class JavaProgramIT {
     }
 
     private String output() {
-        return LauncherIT.text(peers.dir().resolve("out"));
+        return Commands.text(peers.dir().resolve("out"));
     }
 }

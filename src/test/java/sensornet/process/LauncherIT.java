@@ -3,6 +3,7 @@ package sensornet.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static sensornet.process.Commands.text;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -168,13 +169,5 @@ class LauncherIT {
     /** A process that nobody has waited for is alive to the system, but it runs nothing any more. */
     static boolean runs(ProcessHandle process) {
         return process.isAlive() && process.info().command().isPresent();
-    }
-
-    static String text(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            return "";
-        }
     }
 }

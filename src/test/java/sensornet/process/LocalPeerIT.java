@@ -182,7 +182,7 @@ class LocalPeerIT {
 
     private String readiness(PeerProcess host) {
         try {
-            return HttpIT.get(host, "/readyz?commands&token=" + GroupKey.read(key).get(0).viewToken());
+            return PeerHttp.get(host, "/readyz?commands&token=" + GroupKey.read(key).get(0).viewToken());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -242,7 +242,7 @@ class NamedLinksIT {
     void hostWithoutAKeyOrWithAKeystoreOffersNoLinks() throws IOException {
         PeerProcess plain = peers.start("plain");
         Peers.awaitOneGroup(List.of(plain));
-        assertThat(HttpIT.get(plain, "/links")).contains("\"obstacle\":\"named links need a group key");
+        assertThat(PeerHttp.get(plain, "/links")).contains("\"obstacle\":\"named links need a group key");
         String token = ChangeAccess.read(peers.dir().resolve("data/plain")).token();
         HttpText.Post whoami = new HttpText.Post(token, "test", new byte[0]);
         assertEquals("{\"name\":null}", new HttpText(null).post(plain.httpAddress(), "/links/whoami", whoami, 60_000).text());

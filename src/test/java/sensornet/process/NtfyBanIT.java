@@ -53,7 +53,7 @@ class NtfyBanIT {
 
     /** Polling ntfy would use up the requests of the peers. */
     private String alarms() {
-        return HttpIT.get(hosts.get(0), "/alarms");
+        return PeerHttp.get(hosts.get(0), "/alarms");
     }
 
     private int sent(String channel) {
@@ -82,7 +82,7 @@ class NtfyBanIT {
         Await.until("no message waits", Duration.ofMinutes(3), () -> !alarms().matches("(?s).*\"waiting\":[1-9].*"));
         assertTrue(relay.highestCount() < SAFE_COUNT, () -> "count " + relay.highestCount());
         assertEquals(0, tests.get(0).code(), tests::toString);
-        String findings = HttpIT.get(hosts.get(0), "/findings");
+        String findings = PeerHttp.get(hosts.get(0), "/findings");
         assertFalse(findings.contains("channel_unreachable"), findings);
     }
 }

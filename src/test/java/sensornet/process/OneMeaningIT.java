@@ -213,7 +213,7 @@ class OneMeaningIT {
     }
 
     private String get(String path) {
-        String answer = HttpIT.get(peer, path);
+        String answer = PeerHttp.get(peer, path);
         assertTrue(answer.startsWith("200 "), answer);
         return answer.substring(4);
     }

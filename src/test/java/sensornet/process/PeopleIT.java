@@ -122,7 +122,7 @@ class PeopleIT {
         assertEquals(5.0, awaitMessage(topic, "This is a test").get("priority"));
         assertEquals(List.of(), messages(base, "This is a test"));
         for (String path : List.of("/people", "/people/show?name=Ben", "/logbook", "/alarms", "/findings", "/status")) {
-            assertFalse(HttpIT.get(host(), path).contains(topic), path);
+            assertFalse(PeerHttp.get(host(), path).contains(topic), path);
         }
         return topic;
     }
@@ -293,7 +293,7 @@ class PeopleIT {
     }
 
     private void awaitFinding(String words) {
-        Await.until("a finding says " + words, () -> HttpIT.get(host(), "/findings").contains(words));
+        Await.until("a finding says " + words, () -> PeerHttp.get(host(), "/findings").contains(words));
     }
 
     private static String topicIn(String text) {

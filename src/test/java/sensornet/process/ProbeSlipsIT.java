@@ -76,7 +76,7 @@ class ProbeSlipsIT {
             typeNewProbeAsFreezer(phone);
             phone.awaitText("#tiles", "^AtticFreezer");
             assertThat((String) phone.evaluate("document.body.innerText")).contains("Daily check").doesNotContain("Welcome");
-            assertThat(HttpIT.get(a, "/query?points=1&sensor=a-" + NEW + "-2")).contains("\"max\":-22");
+            assertThat(PeerHttp.get(a, "/query?points=1&sensor=a-" + NEW + "-2")).contains("\"max\":-22");
 
             phone.view("Logbook");
             phone.awaitText("#story", "Probe 1a02 on a is called Freezer · dashboard.*\\dTest message · ");
@@ -94,13 +94,13 @@ class ProbeSlipsIT {
             screenshot(phone, "name-in-use");
             assertEquals("No, choose another name", phone.evaluate("document.activeElement.textContent"));
             phone.press("dialog", "No");
-            assertThat(HttpIT.get(a, "/catalog")).doesNotContain(NEW);
+            assertThat(PeerHttp.get(a, "/catalog")).doesNotContain(NEW);
             assertEquals("Attic-10", phone.evaluate("['place', 'high'].map(n => document.querySelector(`[name=${n}]`).value).join('')"));
             phone.press("dialog", "Save");
             phone.press("dialog", "Yes");
             phone.awaitText("#done", "keeps its own limit");
             phone.awaitText("#tiles", "^CellarFreezer.*2 probes");
-            assertThat(HttpIT.get(a, "/alarms")).doesNotContain("above -10");
+            assertThat(PeerHttp.get(a, "/alarms")).doesNotContain("above -10");
         }
     }
 
@@ -137,7 +137,7 @@ class ProbeSlipsIT {
             PeerProcess a = startWithFreezer("none");
             lab.run(a, "hide", "Freezer");
             saveNewProbeAsFreezer(phone, a);
-            assertThat(HttpIT.get(a, "/catalog")).doesNotContain(NEW);
+            assertThat(PeerHttp.get(a, "/catalog")).doesNotContain(NEW);
         }
     }
 
@@ -156,7 +156,7 @@ class ProbeSlipsIT {
             WiredLab.awaitRows(a, "a-" + NEW + "-2", 3);
             phone.press("dialog", "Save");
             phone.awaitText("#tiles", "^AtticFreezer.*-22.0.*Limit ≤ -10 °C");
-            assertThat(HttpIT.get(a, "/sensors")).contains("\"ids\":[\"a-" + OLD + "\",\"a-" + NEW + "-2\"]");
+            assertThat(PeerHttp.get(a, "/sensors")).contains("\"ids\":[\"a-" + OLD + "\",\"a-" + NEW + "-2\"]");
         }
     }
 
@@ -241,10 +241,10 @@ class ProbeSlipsIT {
         a = lab.start("a", "hwmon:" + OLD);
         WiredLab.await(a, "/sources", "'sensor':'a'[^}]*not there");
         WiredLab.awaitRows(a, "a-" + NEW, 3);
-        assertThat(HttpIT.get(a, "/findings")).doesNotContain("no_value");
+        assertThat(PeerHttp.get(a, "/findings")).doesNotContain("no_value");
 
         lab.run(a, "name", "a", "--undo");
-        assertThat(HttpIT.get(a, "/sensors?match=Freezer")).contains("\"place\":\"Cellar\"");
+        assertThat(PeerHttp.get(a, "/sensors?match=Freezer")).contains("\"place\":\"Cellar\"");
     }
 
     private PeerProcess startWithFreezer(String option) throws IOException {

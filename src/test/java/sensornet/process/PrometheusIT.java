@@ -133,7 +133,7 @@ class PrometheusIT {
             String question = ((List<?>) ((Map<?, ?>) target.get("url_options")).get("params")).stream().map(each -> (Map<?, ?>) each)
                     .map(each -> each.get("key") + "=" + URLEncoder.encode(value((String) each.get("value")), StandardCharsets.UTF_8))
                     .collect(Collectors.joining("&"));
-            String answer = HttpIT.get(peer, ((String) target.get("url")).replace("${peer}", "") + "?" + question);
+            String answer = PeerHttp.get(peer, ((String) target.get("url")).replace("${peer}", "") + "?" + question);
             assertTrue(answer.startsWith("200 "), () -> question + ": " + answer);
             Object json = JsonReader.read(answer.substring(4));
             Map<?, ?> first = (Map<?, ?>) ((List<?>) (json instanceof Map<?, ?> object ? object.get("sensors") : json)).get(0);

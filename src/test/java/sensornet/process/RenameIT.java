@@ -53,7 +53,7 @@ class RenameIT {
         phone.awaitText("dialog", "^Does this probe measure Freezer 1 too");
         phone.screenshot(Path.of("target/screenshots/rename-in-use.png"));
         phone.press("dialog", "No");
-        assertThat(HttpIT.get(host, "/sensors")).contains("Freezer 2");
+        assertThat(PeerHttp.get(host, "/sensors")).contains("Freezer 2");
         assertEquals("Freezer 1", phone.evaluate("document.querySelector('dialog [name=name]').value"));
 
         phone.press("dialog", "Rename");

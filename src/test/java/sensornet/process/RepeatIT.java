@@ -33,10 +33,10 @@ class RepeatIT {
             clock.set(-300); // After the restart, the alarm is five minutes old.
             PeerProcess first = start("b", launch, ntfy);
             Peers.awaitOneGroup(List.of(first));
-            Await.until("the sensor exists", () -> HttpIT.get(first, "/sensors").contains("\"id\":\"b\""));
+            Await.until("the sensor exists", () -> PeerHttp.get(first, "/sensors").contains("\"id\":\"b\""));
             assertEquals(0, peers.ask(first, "alarm", "add", "b* above -15").code());
             Await.until("both channels have it", () -> Stream.of("to maria", "to office")
-                    .allMatch(HttpIT.get(first, "/logbook?kind=delivery")::contains));
+                    .allMatch(PeerHttp.get(first, "/logbook?kind=delivery")::contains));
             PeerProcess.kill9(List.of(first));
             clock.set(0);
             PeerProcess old = start("a", OldRelease.V0_9_0.launch(), ntfy);
@@ -52,7 +52,7 @@ class RepeatIT {
             Await.until("the tap counts", () -> !ntfy.titled("Acknowledged").isEmpty());
             assertEquals(1, ntfy.titled("Alarm continues: b").size());
             assertThat(ntfy.poll("office", "").toString()).doesNotContain("Alarm continues");
-            assertThat(HttpIT.get(old, "/logbook")).doesNotContain("reminder");
+            assertThat(PeerHttp.get(old, "/logbook")).doesNotContain("reminder");
         }
     }
 

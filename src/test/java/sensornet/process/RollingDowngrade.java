@@ -75,7 +75,7 @@ final class RollingDowngrade {
         PeerProcess restarted = starter.apply(host.id(), launch);
         group.set(group.indexOf(host), restarted);
         Peers.awaitOneGroup(group);
-        Await.until(host.id() + " is ready", () -> HttpIT.get(restarted, "/readyz").startsWith("200"));
+        Await.until(host.id() + " is ready", () -> PeerHttp.get(restarted, "/readyz").startsWith("200"));
         return restarted;
     }
 
@@ -128,7 +128,7 @@ final class RollingDowngrade {
     }
 
     private static Object json(PeerProcess host, String path) {
-        String response = HttpIT.get(host, path);
+        String response = PeerHttp.get(host, path);
         assertTrue(response.startsWith("200 "), response);
         return JsonReader.read(response.substring("200 ".length()));
     }

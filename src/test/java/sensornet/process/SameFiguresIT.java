@@ -56,10 +56,10 @@ class SameFiguresIT {
     }
 
     private static List<String> figures(PeerProcess peer) {
-        String days = HttpIT.get(peer, "/report?format=csv&" + PERIOD);
+        String days = PeerHttp.get(peer, "/report?format=csv&" + PERIOD);
         assertTrue(days.contains(",Replaced,") && days.contains(",new newest old,"), days);
-        String hours = HttpIT.get(peer, "/export?every=1h&stat=time-mean,mean,count&" + PERIOD);
-        String hash = HttpIT.get(peer, "/report?" + PERIOD).replaceAll("(?s).*(sha256 of .*?</code>).*", "$1");
+        String hours = PeerHttp.get(peer, "/export?every=1h&stat=time-mean,mean,count&" + PERIOD);
+        String hash = PeerHttp.get(peer, "/report?" + PERIOD).replaceAll("(?s).*(sha256 of .*?</code>).*", "$1");
         return String.join("\n", days, hours, hash).lines().toList();
     }
 
@@ -68,7 +68,7 @@ class SameFiguresIT {
         options.addAll(List.of("--broadcast-port", "" + peers.broadcastPort(), "--sensor", "stdin", "--keep-data"));
         PeerProcess peer = peers.startAt(peers.dir().resolve("data"), "p", launch, options);
         Peers.awaitOneGroup(List.of(peer));
-        Await.until("it is ready", () -> HttpIT.get(peer, "/readyz").startsWith("200"));
+        Await.until("it is ready", () -> PeerHttp.get(peer, "/readyz").startsWith("200"));
         return peer;
     }
 

@@ -103,7 +103,7 @@ final class ScriptedPeer {
         run(out -> List.of(), "alarm", "ack", "unknown");
         run(out -> List.of(), "status", "--unknown");
         for (String path : List.of("/unknown", "/readings?from=x", "/query", "/series?sensor=unknown", "/alarms/add")) {
-            add(path, HttpIT.get(peer, path).substring(0, 3));
+            add(path, PeerHttp.get(peer, path).substring(0, 3));
         }
         peer.feed(List.of("f1,yesterday,1,,", "f1,2024-01-01T00:00:00Z,warm,,", "{\"temperature\":"));
         peer.awaitLogged("line 5 skipped");

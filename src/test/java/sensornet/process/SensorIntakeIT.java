@@ -33,8 +33,8 @@ class SensorIntakeIT {
         WrittenRows rows = Peers.awaitSameRows(11, List.of(first, joiner));
         assertEquals(10, rows.bySensor().size());
         assertEquals(2, rows.rowCount("s0"));
-        Await.until("the refusals are shown", () -> HttpIT.get(joiner, "/status").contains("2 readings of new sensors were refused")
-                && HttpIT.get(joiner, "/metrics").contains("{reason=\"readings_over_max_sensors\"} 2.0"));
+        Await.until("the refusals are shown", () -> PeerHttp.get(joiner, "/status").contains("2 readings of new sensors were refused")
+                && PeerHttp.get(joiner, "/metrics").contains("{reason=\"readings_over_max_sensors\"} 2.0"));
     }
 
     @Test

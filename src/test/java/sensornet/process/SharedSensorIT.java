@@ -57,12 +57,12 @@ class SharedSensorIT {
         Path script = Files.writeString(peers.dir().resolve("poll.sh"), "test ! -e \"$0.$1\" && echo \",,$((0x$1)),,\"\n");
         List<PeerProcess> all = start(id -> List.of("--sensor", "tank=exec:sh " + script + " " + id, "--sensor-interval", "500ms"));
         all.forEach(peer -> awaitStatus(peer, "\"id\":\"tank\",\"kind\":\"polled\",\"hosts\":[\"a\",\"b\",\"c\"]"));
-        all.forEach(peer -> assertThat(HttpIT.get(peer, "/status")).contains("\"silent_sensors\":[]"));
+        all.forEach(peer -> assertThat(PeerHttp.get(peer, "/status")).contains("\"silent_sensors\":[]"));
         PeerProcess first = awaitOnePoller(all, all.get(0));
 
         Files.createFile(Path.of(script + "." + first.id()));
         PeerProcess second = awaitOnePoller(Peers.without(all, first), first);
-        assertThat(HttpIT.get(first, "/status")).doesNotContain("only one host");
+        assertThat(PeerHttp.get(first, "/status")).doesNotContain("only one host");
 
         second.kill9();
         PeerProcess third = awaitOnePoller(Peers.without(Peers.without(all, first), second), first);
@@ -117,6 +117,6 @@ class SharedSensorIT {
     }
 
     private static void awaitStatus(PeerProcess peer, String text) {
-        Await.until("/status of " + peer.id() + " has " + text, () -> HttpIT.get(peer, "/status").contains(text));
+        Await.until("/status of " + peer.id() + " has " + text, () -> PeerHttp.get(peer, "/status").contains(text));
     }
 }

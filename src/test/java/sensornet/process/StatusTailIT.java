@@ -161,12 +161,12 @@ class StatusTailIT {
         Peers.awaitOneGroup(List.of(a));
         a.feed(List.of("DATA|attic|2026-01-01T00:00:00Z|20.10|40|", "DATA|hall|2026-01-01T00:00:00Z|21.0|||co2_ppm=612|light_lux=7",
                 "DATA|attic|2026-01-01T00:01:00Z||41.0|", "DATA|roof|2026-01-01T00:01:00Z||||rain_mm=0.20"));
-        Await.until("four readings", () -> HttpIT.get(a, "/readings?from=4").length() > 4);
+        Await.until("four readings", () -> PeerHttp.get(a, "/readings?from=4").length() > 4);
         Jar.Ended csv = Jar.run("tail", "--peer", a.httpAddress());
         assertEquals(0, csv.code(), csv.err());
         PeerProcess b = peers.start("b", "--group", "other");
         b.feed(csv.out().lines().toList());
-        Await.until("the same four", () -> HttpIT.get(b, "/readings?from=4").length() > 4);
+        Await.until("the same four", () -> PeerHttp.get(b, "/readings?from=4").length() > 4);
         assertEquals(csv.out(), Jar.run("tail", "--peer", b.httpAddress()).out());
         assertEquals(List.of("4"), Jar.run("tail", "--peer", a.httpAddress(), "--since", "2026-01-01T00:01Z", "--quantity", "rain_mm").out()
                 .lines().skip(1).map(l -> l.substring(0, l.indexOf(','))).toList());

@@ -32,7 +32,7 @@ class TailEndIT {
     private PeerProcess peerWithReadings() throws IOException {
         PeerProcess peer = peers.start("a");
         peer.feed(Readings.lines("s", 1, READINGS));
-        Await.until("all readings are delivered", () -> HttpIT.status(peer).get("log") instanceof Map<?, ?> log
+        Await.until("all readings are delivered", () -> PeerHttp.status(peer).get("log") instanceof Map<?, ?> log
                 && log.get("delivered").equals((long) READINGS));
         return peer;
     }
@@ -132,7 +132,7 @@ class TailEndIT {
             assertEquals(ALL, rest(peer, resume));
             byte[] saved = Files.readAllBytes(resume);
             peer.feed(Readings.lines("s", READINGS + 1, READINGS + 1));
-            Await.until("one more", () -> HttpIT.get(peer, "/readings?from=" + (READINGS + 1)).length() > 4);
+            Await.until("one more", () -> PeerHttp.get(peer, "/readings?from=" + (READINGS + 1)).length() > 4);
             disk.fill();
             assertEquals(1, Jar.run("tail", "--peer", peer.httpAddress(), "--resume", resume.toString()).code());
             assertTrue(java.util.Arrays.equals(saved, Files.readAllBytes(resume)), "the old file is whole");

@@ -63,7 +63,7 @@ class TwoProbesIT {
         // The cold probe speaks last for nearly all the time.
         probes.scheduleAtFixedRate(() -> measure(0, "top", top), 0, 2_000, TimeUnit.MILLISECONDS);
         probes.scheduleAtFixedRate(() -> measure(1, "bottom", -21), 100, 2_000, TimeUnit.MILLISECONDS);
-        Await.until("both have reported", () -> HttpIT.get(hosts.get(1), "/sensors").contains("\"matching\":2"));
+        Await.until("both have reported", () -> PeerHttp.get(hosts.get(1), "/sensors").contains("\"matching\":2"));
         ask("name", "top", "Freezer 1");
         ask("name", "bottom", "Freezer 1");
         ask("place", "Freezer 1", "Cellar");
@@ -124,11 +124,11 @@ class TwoProbesIT {
         assertEquals(List.of("lost", "living"), listed("role"));
         String status = peers.ask(hosts.get(1), "status").out();
         assertTrue(status.matches("(?s).*\nFreezer 1 \\(top\\) [^\n]*missing, quiet since.*"), status);
-        assertThat(HttpIT.get(hosts.get(1), "/metrics")).contains("sensor_quiet{sensor_id=\"top\"} 1");
+        assertThat(PeerHttp.get(hosts.get(1), "/metrics")).contains("sensor_quiet{sensor_id=\"top\"} 1");
 
         ask("retire", "lab1");
         Await.until("it is gone", () -> listed("role").equals(List.of("gone", "living")));
-        String metrics = HttpIT.get(hosts.get(1), "/metrics");
+        String metrics = PeerHttp.get(hosts.get(1), "/metrics");
         assertTrue(metrics.contains("sensor_quiet{sensor_id=\"top\"} 0") && !metrics.contains("celsius{sensor_id=\"top\"}"), metrics);
         assertThat(peers.ask(hosts.get(1), "status").out()).doesNotContain("(top)");
     }
@@ -137,7 +137,7 @@ class TwoProbesIT {
         ask("name", "top", "--undo");
         browser.awaitText(".tile[data-sensor=bottom]", "Freezer 1");
         assertEquals(null, browser.evaluate("document.querySelector('" + TILE + "')"));
-        assertThat(HttpIT.get(hosts.get(1), "/findings")).doesNotContain("top");
+        assertThat(PeerHttp.get(hosts.get(1), "/findings")).doesNotContain("top");
         measure(1, "top", 4);
         browser.awaitText(TILE + " .big b", "^4.0$");
     }
@@ -170,7 +170,7 @@ class TwoProbesIT {
 
     /** That member of each probe in {@code /sensors}. */
     private List<String> listed(String member) {
-        Map<?, ?> answer = (Map<?, ?>) JsonReader.read(HttpIT.get(hosts.get(1), "/sensors").substring("200 ".length()));
+        Map<?, ?> answer = (Map<?, ?>) JsonReader.read(PeerHttp.get(hosts.get(1), "/sensors").substring("200 ".length()));
         Map<?, ?> freezer = (Map<?, ?>) ((List<?>) answer.get("sensors")).get(0);
         return ((List<?>) freezer.get("probes")).stream().map(probe -> String.valueOf(((Map<?, ?>) probe).get(member))).toList();
     }

@@ -59,7 +59,7 @@ class WhoIsToldIT {
     }
 
     private void assertRouteAndAlarmListShowDeliveries() {
-        Map<?, ?> board = (Map<?, ?>) JsonReader.read(HttpIT.get(host, "/alarms").substring("200 ".length()));
+        Map<?, ?> board = (Map<?, ?>) JsonReader.read(PeerHttp.get(host, "/alarms").substring("200 ".length()));
         List<?> told = (List<?>) ((Map<?, ?>) ((List<?>) board.get("alarms")).get(0)).get("told");
         assertEquals(List.of("owner sent", "hook failing", "deputy due"),
                 told.stream().map(one -> ((Map<?, ?>) one).get("channel") + " " + ((Map<?, ?>) one).get("state")).toList());
@@ -73,13 +73,13 @@ class WhoIsToldIT {
 
     private void assertConflictingTopicsGiveOneFinding(NtfyServer ntfy) {
         PeerProcess other = peers.start("b", "--notify", "owner=ntfy://" + ntfy.address() + "/old?reply=yes");
-        Await.until("the hosts are named", () -> HttpIT.get(other, "/findings").contains("topics or servers: one on a and another on b"));
-        assertEquals(2, HttpIT.get(other, "/findings").split("topics or servers").length, "once");
+        Await.until("the hosts are named", () -> PeerHttp.get(other, "/findings").contains("topics or servers: one on a and another on b"));
+        assertEquals(2, PeerHttp.get(other, "/findings").split("topics or servers").length, "once");
     }
 
     private void measure(String sensor, int value) throws IOException {
         host.feed(List.of("DATA|" + sensor + "|" + Instant.now() + "|" + value + "||"));
-        Await.until(sensor + " is known", () -> HttpIT.get(host, "/sensors").contains("\"" + sensor + "\""));
+        Await.until(sensor + " is known", () -> PeerHttp.get(host, "/sensors").contains("\"" + sensor + "\""));
     }
 
     private String ask(String... words) {

@@ -96,9 +96,9 @@ final class WiredLab {
     static void await(PeerProcess host, String path, String pattern) {
         Pattern wanted = Pattern.compile(pattern.replace('\'', '"'));
         try {
-            Await.until(path + " has " + pattern, () -> wanted.matcher(HttpIT.get(host, path)).find());
+            Await.until(path + " has " + pattern, () -> wanted.matcher(PeerHttp.get(host, path)).find());
         } catch (AssertionError e) {
-            throw new AssertionError(e.getMessage() + ": " + HttpIT.get(host, path), e);
+            throw new AssertionError(e.getMessage() + ": " + PeerHttp.get(host, path), e);
         }
     }
 

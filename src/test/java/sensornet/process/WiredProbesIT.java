@@ -100,7 +100,7 @@ class WiredProbesIT {
         WiredLab.stop(b);
         Peers.awaitOneGroup(List.of(old, a, lab.start("b", "none", OldRelease.V0_11_0.launch())));
         WiredLab.await(a, "/alarms/history", SECOND + "','kind':'silent'");
-        assertThat(HttpIT.get(a, "/probes")).contains("\"offered\":[]");
+        assertThat(PeerHttp.get(a, "/probes")).contains("\"offered\":[]");
     }
 
     @Test
@@ -124,7 +124,7 @@ class WiredProbesIT {
         assertThat(setup("", "--yes", "--fsync")).doesNotContain("no longer be measured");
         assertThat(setup("no\n", "--peer-id=b")).contains("Freezer (hwmon) will no longer be measured");
         assertThat(setup("7\n2\nno\n")).contains("Fridge (hwmon) will no longer be measured");
-        assertThat(HttpIT.get(a, "/probes")).contains("\"offered\":[]");
+        assertThat(PeerHttp.get(a, "/probes")).contains("\"offered\":[]");
 
         assertThat(setup("7\n2\nyes\n")).contains("Removed the probe " + SECOND);
         WiredLab.awaitOffer(a, SECOND, "a", "removed");

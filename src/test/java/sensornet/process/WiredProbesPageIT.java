@@ -140,7 +140,7 @@ class WiredProbesPageIT {
         assertThawRaisesAlarm(phone, NEW, 20); // A thaw that is no worse than the first would be held back as flapping.
         phone.await("one tile is left", "document.querySelectorAll('.tile, #offers li').length === 1");
         screenshot(phone, "replaced");
-        String report = HttpIT.get(lab1, "/report?from=" + Instant.now().minusSeconds(3_600) + "&to=" + Instant.now());
+        String report = PeerHttp.get(lab1, "/report?from=" + Instant.now().minusSeconds(3_600) + "&to=" + Instant.now());
         assertEquals(1, report.lines().filter(line -> line.contains("<h2 class=\"page\">")).count(), "sensors in the report");
         assertFalse(report.contains("There was no alarm"), report);
         assertTrue(report.contains(OLD) && report.contains(NEW), report);

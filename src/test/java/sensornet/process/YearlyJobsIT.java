@@ -40,7 +40,7 @@ class YearlyJobsIT {
         browser.press("#menu", "Report");
         browser.fill("month", (String) browser.evaluate("document.querySelectorAll('dialog [label=Quarter] option')[1].value"));
         browser.press("dialog", "Open");
-        String title = HttpIT.get(host, openedPath()).replaceFirst("(?s).*<h1>(.*?)</h1>.*", "$1");
+        String title = PeerHttp.get(host, openedPath()).replaceFirst("(?s).*<h1>(.*?)</h1>.*", "$1");
         assertTrue(title.matches("Sensor report, (January|April|July|October) (\\d{4}) to (March|June|September|December) \\2"), title);
 
         browser.press("#menu", "Report");
@@ -52,7 +52,7 @@ class YearlyJobsIT {
         picture("report-dates");
         browser.fill("last", "2025-03-31");
         browser.press("dialog", "Open");
-        assertThat(HttpIT.get(host, openedPath())).contains("from 30 Mar 2025 00:00 to 1 Apr 2025 00:00");
+        assertThat(PeerHttp.get(host, openedPath())).contains("from 30 Mar 2025 00:00 to 1 Apr 2025 00:00");
     }
 
     private String openedPath() {
@@ -82,8 +82,8 @@ class YearlyJobsIT {
         browser.press("dialog", "Retire");
         browser.awaitText("#done .confirmation", "^Retired Freezer 1[^]*Removed the rule .Alarm when Freezer 1 is above -15 °C");
         browser.await("its tile is gone", "!document.querySelector('[data-sensor=lab1]')");
-        assertThat(HttpIT.get(host, "/alarms")).doesNotContain("above -15");
-        assertTrue(HttpIT.get(host, "/alarms").contains("\"retired\":[]"), "the host is still missed");
+        assertThat(PeerHttp.get(host, "/alarms")).doesNotContain("above -15");
+        assertTrue(PeerHttp.get(host, "/alarms").contains("\"retired\":[]"), "the host is still missed");
     }
 
     private void awaitWatched() {
