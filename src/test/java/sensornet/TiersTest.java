@@ -18,7 +18,8 @@ class TiersTest {
         assertFalse(names.isEmpty());
         for (String name : names) {
             int hash = name.indexOf('#');
-            Class<?> type = Class.forName("sensornet.process." + name.substring(0, hash), false, getClass().getClassLoader());
+            String className = "sensornet.process." + name.substring(0, hash).replace('/', '.');
+            Class<?> type = Class.forName(className, false, getClass().getClassLoader());
             assertTrue(type.getDeclaredMethod(name.substring(hash + 1)).isAnnotationPresent(Test.class), name);
         }
     }

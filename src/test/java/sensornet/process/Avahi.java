@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A real avahi-daemon on one host of a {@link Lan}, asked as the C library asks it. It has a /run of its own, and needs no D-Bus. */
-final class Avahi implements AutoCloseable {
+public final class Avahi implements AutoCloseable {
     private final Path run;
     private final Process daemon;
 
-    Avahi(Lan lan, int host, Path directory) throws IOException {
+    public Avahi(Lan lan, int host, Path directory) throws IOException {
         Commands.assumeWorks("avahi-daemon", "--version");
         // A socket's path has at most 107 bytes, and the test's own directory may have a long name.
         run = Files.createTempDirectory(Path.of("target"), "avahi");
@@ -31,7 +31,7 @@ final class Avahi implements AutoCloseable {
     }
 
     /** The IPv4 address, or "" if there is none yet. */
-    String resolve(String name) {
+    public String resolve(String name) {
         Path socket = run.resolve("avahi-daemon/socket");
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             channel.write(ByteBuffer.wrap(("RESOLVE-HOSTNAME-IPV4 " + name + "\n").getBytes(StandardCharsets.US_ASCII)));

@@ -27,7 +27,7 @@ import sensornet.json.JsonReader;
 import sensornet.json.JsonWriter;
 
 /** A real headless Chromium with one page, driven through its DevTools protocol. */
-final class Browser implements AutoCloseable, WebSocket.Listener {
+public final class Browser implements AutoCloseable, WebSocket.Listener {
     private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome");
 
     private final Path profile;
@@ -39,7 +39,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
     private final List<String> errors = new CopyOnWriteArrayList<>();
 
     /** Skips the test, and says why, where there is no Chromium. */
-    Browser(int width, int height) throws IOException {
+    public Browser(int width, int height) throws IOException {
         profile = Files.createTempDirectory("browser");
         process = new ProcessBuilder(program(), "--headless", "--hide-scrollbars", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
                 "--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-dev-shm-usage",
@@ -147,18 +147,18 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
     }
 
     /** Until the page is there. It may have changed its address by then. */
-    void open(String url) {
+    public void open(String url) {
         send("Page.navigate", new JsonWriter().beginObject().member("url", url).endObject().toString());
         await(url + " is loaded", "'" + url + "'.startsWith(location.origin + '/') && document.readyState === 'complete'");
     }
 
     /** Runs before the scripts of every page that is opened from now on, to make this browser like another. */
-    void prepare(String script) {
+    public void prepare(String script) {
         send("Page.addScriptToEvaluateOnNewDocument", new JsonWriter().beginObject().member("source", script).endObject().toString());
     }
 
     /** The value of a JavaScript expression: a string, number, boolean or null. */
-    Object evaluate(String expression) {
+    public Object evaluate(String expression) {
         Map<?, ?> result = send("Runtime.evaluate", new JsonWriter().beginObject().member("expression", expression)
                 .member("returnByValue", true).member("awaitPromise", true).endObject().toString());
         if (result.get("exceptionDetails") != null) {
@@ -168,7 +168,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
     }
 
     /** Until the expression is true. While the tab goes to another page, it cannot be. */
-    void await(String what, String expression) {
+    public void await(String what, String expression) {
         Await.until(what, () -> {
             try {
                 return Boolean.TRUE.equals(evaluate("document.readyState === 'complete' && (" + expression + ")"));
@@ -182,49 +182,49 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
     }
 
     /** Presses the button inside {@code within} whose text begins so, as soon as the present view has one. */
-    void press(String within, String text) {
+    public void press(String within, String text) {
         await("the button " + text, "[...document.querySelectorAll('" + within + " button')].filter(b => b.textContent.startsWith('" + text
                 + "') && !b.closest('[hidden]')).slice(0, 1).map(b => b.click()).length > 0");
     }
 
     /** Follows the link to that view. */
-    void view(String name) {
+    public void view(String name) {
         await("the first answer", "!document.body.matches('.loading')");
         evaluate("[...document.querySelectorAll('#views a')].find(a => a.textContent === '" + name + "')"
                 + ".dispatchEvent(new MouseEvent('click', {cancelable: true}))");
     }
 
     /** Types into a field of the open dialog, or chooses in a list. */
-    void fill(String name, String text) {
+    public void fill(String name, String text) {
         await("the field " + name, "document.querySelector('dialog[open] [name=" + name + "]') !== null");
         evaluate("{ const e = document.querySelector('dialog [name=" + name + "]'); e.value = " + new JsonWriter().value(text)
                 + "; ['input', 'change'].forEach(kind => e.dispatchEvent(new Event(kind))); }");
     }
 
     /** Until the text of that element matches a regular expression of JavaScript. */
-    void awaitText(String selector, String pattern) {
+    public void awaitText(String selector, String pattern) {
         await(selector + " says " + pattern, "/" + pattern + "/.test(document.querySelector('" + selector
                 + "')?.textContent.replaceAll('\\u00a0', ' '))");
     }
 
     /** As on a device of that size. */
-    void size(int width, int height, boolean mobile) {
+    public void size(int width, int height, boolean mobile) {
         send("Emulation.setDeviceMetricsOverride", "{\"width\":" + width + ",\"height\":" + height
                 + ",\"deviceScaleFactor\":1,\"mobile\":" + mobile + "}");
     }
 
-    void dark(boolean dark) {
+    public void dark(boolean dark) {
         send("Emulation.setEmulatedMedia", "{\"features\":[{\"name\":\"prefers-color-scheme\",\"value\":\""
                 + (dark ? "dark" : "light") + "\"}]}");
     }
 
     /** @param type "print", or "" for the screen */
-    void media(String type) {
+    public void media(String type) {
         send("Emulation.setEmulatedMedia", "{\"media\":\"" + type + "\"}");
     }
 
     /** Moves the mouse to a point of the window; with {@code toX} other than {@code x}, drags it there. */
-    void mouse(double x, double y, double toX) {
+    public void mouse(double x, double y, double toX) {
         mouse("mouseMoved", x, y, 0);
         if (x != toX) {
             mouse("mousePressed", x, y, 1);
@@ -235,7 +235,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
     }
 
     /** As a finger would, so that the browser counts it as the user's doing. */
-    void tap(String selector) {
+    public void tap(String selector) {
         String box = "document.querySelector('" + selector + "').getBoundingClientRect()";
         double x = ((Number) evaluate(box + ".left + 5")).doubleValue();
         double y = ((Number) evaluate(box + ".top + 5")).doubleValue();
@@ -250,7 +250,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
     }
 
     /** How long scripts have used the processor, in seconds; other programs do not change it. */
-    double scriptSeconds() {
+    public double scriptSeconds() {
         for (Object o : (List<?>) send("Performance.getMetrics", "{}").get("metrics")) {
             if ("ScriptDuration".equals(((Map<?, ?>) o).get("name"))) {
                 return ((Number) ((Map<?, ?>) o).get("value")).doubleValue();
@@ -259,13 +259,13 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
         throw new AssertionError("the browser does not say it");
     }
 
-    void screenshot(Path to) throws IOException {
+    public void screenshot(Path to) throws IOException {
         Files.createDirectories(to.getParent());
         Files.write(to, Base64.getDecoder().decode((String) send("Page.captureScreenshot", "{\"format\":\"png\"}").get("data")));
     }
 
     /** Exceptions, and what the browser itself refused, such as a script of elsewhere. */
-    List<String> errors() {
+    public List<String> errors() {
         return errors;
     }
 

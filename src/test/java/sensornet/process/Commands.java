@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Assumptions;
 import sensornet.Needs;
 
 /** Commands of the system that tests need: signals, mounts, network namespaces. */
-final class Commands {
+public final class Commands {
     private record Result(int code, String output) {
     }
 
@@ -17,7 +17,7 @@ final class Commands {
     }
 
     /** Returns what a command has written to the file so far, or "" if the file does not exist yet. */
-    static String text(Path file) {
+    public static String text(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {
@@ -26,12 +26,12 @@ final class Commands {
     }
 
     /** Fails the test if the command does. */
-    static void run(String... command) {
+    public static void run(String... command) {
         output(command);
     }
 
     /** What it printed; fails the test if the command does. */
-    static String output(String... command) {
+    public static String output(String... command) {
         Needs.unix("the commands of a shell");
         Result result = execute(command);
         if (result.code != 0) {
@@ -41,12 +41,12 @@ final class Commands {
     }
 
     /** For cleaning up, when there may be nothing to clean. */
-    static void tryToRun(String... command) {
+    public static void tryToRun(String... command) {
         execute(command);
     }
 
     /** Skips the test, and says why, where the command does not work: not root, or it is not there. */
-    static void assumeWorks(String... command) {
+    public static void assumeWorks(String... command) {
         Result result;
         try {
             result = execute(command);

@@ -11,9 +11,9 @@ import java.util.List;
 import sensornet.FreePorts;
 
 /** A peer of any release with the source {@code own=listen:PORT}. */
-record DevicePort(PeerProcess peer, int port) {
+public record DevicePort(PeerProcess peer, int port) {
     /** Returns when the port answers, which may be before the peer has a group. */
-    static DevicePort start(Peers peers, String id, Path data, PeerProcess.Launch launch, int broadcastPort, String... more)
+    public static DevicePort start(Peers peers, String id, Path data, PeerProcess.Launch launch, int broadcastPort, String... more)
             throws IOException {
         int port = FreePorts.next();
         List<String> options = new ArrayList<>(Peers.QUICK);
@@ -31,7 +31,7 @@ record DevicePort(PeerProcess peer, int port) {
     }
 
     /** The status of the answer. */
-    int post(String path, String body) {
+    public int post(String path, String body) {
         try {
             HttpURLConnection request = (HttpURLConnection) URI.create("http://127.0.0.1:" + port + path).toURL().openConnection();
             request.setDoOutput(true);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
 
 /** Feeds one peer's stdin with {@link Readings} at a steady pace, on its own thread, until stopped or refused. */
-final class Feeder implements AutoCloseable {
+public final class Feeder implements AutoCloseable {
     private static final int BATCHES_A_SECOND = 50;
 
     private final PeerProcess peer;
@@ -14,7 +14,7 @@ final class Feeder implements AutoCloseable {
     private volatile int fed;
     private volatile boolean stopping;
 
-    Feeder(PeerProcess peer, String sensor, int linesPerSecond) {
+    public Feeder(PeerProcess peer, String sensor, int linesPerSecond) {
         this.peer = peer;
         this.sensor = sensor;
         this.batch = Math.max(1, linesPerSecond / BATCHES_A_SECOND);
@@ -38,12 +38,12 @@ final class Feeder implements AutoCloseable {
     }
 
     /** How many lines the peer's stdin has taken. */
-    int fed() {
+    public int fed() {
         return fed;
     }
 
     /** Returns how many lines were fed in all. */
-    int stop() {
+    public int stop() {
         stopping = true;
         try {
             thread.join(Await.PATIENCE.toMillis());

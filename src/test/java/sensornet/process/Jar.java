@@ -11,21 +11,21 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** One of the jar's subcommands, run as a user runs it. */
-final class Jar {
+public final class Jar {
     /** What became of it. */
-    record Ended(int code, String out, String err) {
+    public record Ended(int code, String out, String err) {
     }
 
     private Jar() {
     }
 
     /** A process of its own, not waited for. */
-    static Process start(String... args) {
+    public static Process start(String... args) {
         return startOf("peer.jar", args);
     }
 
     /** @param jar one of those in {@code target} */
-    static Process startOf(String jar, String... args) {
+    public static Process startOf(String jar, String... args) {
         return startProgram(Map.of(), List.of("-jar", Path.of("target", jar).toString()), args);
     }
 
@@ -49,21 +49,21 @@ final class Jar {
     }
 
     /** Until it ends. */
-    static Ended run(String... args) {
+    public static Ended run(String... args) {
         return runOf("peer.jar", args);
     }
 
     /** @param jar one of those in {@code target} */
-    static Ended runOf(String jar, String... args) {
+    public static Ended runOf(String jar, String... args) {
         return runProgram(List.of("-jar", Path.of("target", jar).toString()), args);
     }
 
     /** @param program what Java runs, such as an earlier release */
-    static Ended runProgram(List<String> program, String... args) {
+    public static Ended runProgram(List<String> program, String... args) {
         return awaitEnd(startProgram(Map.of(), program, args));
     }
 
-    static Ended runWith(Map<String, String> environment, String... args) {
+    public static Ended runWith(Map<String, String> environment, String... args) {
         return awaitEnd(startProgram(environment, List.of("-jar", PeerProcess.JAR.toString()), args));
     }
 

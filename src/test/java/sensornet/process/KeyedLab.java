@@ -18,33 +18,33 @@ import java.util.stream.Stream;
 import sensornet.tls.GroupKey;
 
 /** Hosts with a group key and {@code --keep-data}, and the owner's commands. */
-final class KeyedLab {
+public final class KeyedLab {
     private static final HttpClient CLIENT = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    final GroupKey key = GroupKey.random();
+    public final GroupKey key = GroupKey.random();
     /** Additional options of the hosts that start from now on. */
-    final List<String> options = new ArrayList<>();
+    public final List<String> options = new ArrayList<>();
     private final Peers peers;
     private final Path keyFile;
     private final Map<String, PeerProcess> hosts = new TreeMap<>();
 
-    KeyedLab(Peers peers) throws IOException {
+    public KeyedLab(Peers peers) throws IOException {
         this.peers = peers;
         keyFile = peers.dir().resolve("group.key");
         key.write(keyFile);
     }
 
     /** Takes effect for commands at once, and for a host at its next startup. */
-    void useKeys(GroupKey... keys) throws IOException {
+    public void useKeys(GroupKey... keys) throws IOException {
         Files.write(keyFile, Stream.of(keys).map(GroupKey::line).toList());
     }
 
-    void start(String... ids) {
+    public void start(String... ids) {
         start(PeerProcess.Launch.PLAIN, ids);
     }
 
     /** Returns when all running hosts are one group. */
-    void start(PeerProcess.Launch launch, String... ids) {
+    public void start(PeerProcess.Launch launch, String... ids) {
         List<String> all = new ArrayList<>(Peers.QUICK);
         all.addAll(List.of("--broadcast-port", "" + peers.broadcastPort(), "--sensor", "stdin", "--keep-data", "--key-file", "" + keyFile));
         all.addAll(options);
@@ -52,53 +52,53 @@ final class KeyedLab {
         Peers.awaitOneGroup(List.copyOf(hosts.values()));
     }
 
-    void kill(String... ids) {
+    public void kill(String... ids) {
         PeerProcess.kill9(Stream.of(ids).map(hosts::remove).toList());
     }
 
-    PeerProcess host(String id) {
+    public PeerProcess host(String id) {
         return hosts.get(id);
     }
 
     /** Runs a command with the key, which finds a host by itself. */
-    Jar.Ended run(String... words) {
+    public Jar.Ended run(String... words) {
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(List.of("--key-file", keyFile.toString(), "--broadcast-port", "" + peers.broadcastPort()));
         return peers.execute(all);
     }
 
     /** Returns the output of a command that must succeed. */
-    String ask(String... words) {
+    public String ask(String... words) {
         Jar.Ended ended = run(words);
         assertEquals(0, ended.code(), ended::toString);
         return ended.out();
     }
 
     /** Returns the change token of {@code link --for}. */
-    String tokenFor(String name) {
+    public String tokenFor(String name) {
         return ask("link", "--for", name).lines().findFirst().orElseThrow().split("#change=")[1];
     }
 
     /** Returns the status, a blank, and the body. */
-    String get(String id, String path) {
+    public String get(String id, String path) {
         return send(request(id, path).header("Authorization", "Bearer " + key.viewToken()));
     }
 
     /** Sends a change as the dashboard does, with a typed name. Returns the status, a blank, and the body. */
-    String post(String id, String path, String token, String body) {
+    public String post(String id, String path, String token, String body) {
         return send(request(id, path).header("Sensornet-Token", token).header("Sensornet-Author", "Typed")
                 .POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
-    String whoami(String id, String token) {
+    public String whoami(String id, String token) {
         return post(id, "/links/whoami", token, "{}");
     }
 
-    HttpRequest.Builder request(String id, String path) {
+    public HttpRequest.Builder request(String id, String path) {
         return HttpRequest.newBuilder(URI.create("http://" + host(id).httpAddress() + path));
     }
 
-    static String send(HttpRequest.Builder request) {
+    public static String send(HttpRequest.Builder request) {
         try {
             HttpResponse<String> response = CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
             return response.statusCode() + " " + response.body();

@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * more namespace. Nothing of it touches the interfaces of the machine. A second bridge beside the first is an island:
  * hosts put there reach each other and nobody else.
  */
-final class Lan implements AutoCloseable {
-    static final String INTERFACE = "lan0";
+public final class Lan implements AutoCloseable {
+    public static final String INTERFACE = "lan0";
     /** Leading to the {@code i}-th host; counted from 1, as are the addresses. */
     private static final String PORT = "port";
     private static final AtomicInteger COUNT = new AtomicInteger();
@@ -24,7 +24,7 @@ final class Lan implements AutoCloseable {
     private final Thread atExit = new Thread(this::deleteNamespaces, "delete-namespaces");
 
     /** Skips the test where namespaces are not allowed, or where there is no {@code ip}. */
-    Lan(int hosts) {
+    public Lan(int hosts) {
         Runtime.getRuntime().addShutdownHook(atExit);
         try {
             Commands.assumeWorks("ip", "netns", "add", bridges);
@@ -60,14 +60,14 @@ final class Lan implements AutoCloseable {
     }
 
     /** {@code ip} with these arguments on that host; {@code $} stands for its interface. */
-    void ip(int host, String command) {
+    public void ip(int host, String command) {
         List<String> all = new ArrayList<>(List.of("ip", "-n", prefix + "h" + host));
         all.addAll(List.of(command.replace("$", INTERFACE).split(" ")));
         Commands.run(all.toArray(String[]::new));
     }
 
     /** What that host's own loopback answers over HTTP: status and body. */
-    String get(int host, String address, String path) {
+    public String get(int host, String address, String path) {
         String ask = "exec 3<>/dev/tcp/" + address.replace(':', '/') + " && printf 'GET " + path
                 + " HTTP/1.1\\r\\nHost: localhost\\r\\nConnection: close\\r\\n\\r\\n' >&3 && cat <&3";
         String answer = Commands.output("ip", "netns", "exec", prefix + "h" + host, "bash", "-c", ask);
@@ -75,7 +75,7 @@ final class Lan implements AutoCloseable {
     }
 
     /** Runs a class of the tests on that host; fails the test if it does not end with exit code 0. */
-    void run(int host, Class<?> program, String... args) {
+    public void run(int host, Class<?> program, String... args) {
         List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", prefix + "h" + host, PeerProcess.javaCommand(), "-cp",
                 System.getProperty("java.class.path"), program.getName()));
         all.addAll(List.of(args));
@@ -83,7 +83,7 @@ final class Lan implements AutoCloseable {
     }
 
     /** For each established connection of that host that has unacknowledged data: how long until TCP sends it again. */
-    List<Duration> retransmissions(int host) {
+    public List<Duration> retransmissions(int host) {
         // Columns: number, local, remote, state (01: established), queues, timer (01: retransmission) and its hundredths of a second.
         return Commands.output("ip", "netns", "exec", prefix + "h" + host, "sh", "-c", "cat /proc/net/tcp*").lines()
                 .map(line -> line.strip().split("\\s+")).filter(columns -> columns[3].equals("01") && columns[5].startsWith("01:"))
@@ -91,26 +91,26 @@ final class Lan implements AutoCloseable {
     }
 
     /** For a process on that host. */
-    PeerProcess.Launch host(int i) {
+    public PeerProcess.Launch host(int i) {
         return PeerProcess.Launch.by("ip", "netns", "exec", prefix + "h" + i);
     }
 
     /** As when a switch in between dies: no end sees its link go down. */
-    void moveToIsland(int host) {
+    public void moveToIsland(int host) {
         inBridges("link", "set", PORT + host, "master", "island");
     }
 
     /** The host's own interface sees that its cable is gone. */
-    void pullCable(int host) {
+    public void pullCable(int host) {
         inBridges("link", "set", PORT + host, "down");
     }
 
-    void plugIn(int host) {
+    public void plugIn(int host) {
         inBridges("link", "set", PORT + host, "up");
     }
 
     /** One way only: the host hears everybody, but nothing it sends to one of the others arrives; broadcasts do. */
-    void mute(int host) {
+    public void mute(int host) {
         for (int other = 1; other < namespaces.size(); other++) {
             if (other != host) {
                 // The address of no interface: the bridge floods the frame, and nobody takes it.
@@ -121,7 +121,7 @@ final class Lan implements AutoCloseable {
     }
 
     /** Silently drops larger packets to and from that host, as a VPN with a wrong MTU does. An Ethernet link carries 1,500 bytes. */
-    void limitPackets(int host, int bytes) {
+    public void limitPackets(int host, int bytes) {
         for (int each = 1; each < namespaces.size(); each++) {
             ip(each, "link set $ gso_max_segs 1"); // A virtual link does not check the size of segments that TCP has bundled.
         }
@@ -129,14 +129,14 @@ final class Lan implements AutoCloseable {
     }
 
     /** Ends what was done to the host's link. */
-    void heal(int host) {
+    public void heal(int host) {
         inBridges("link", "set", PORT + host, "master", "main", "up");
         for (int other = 1; other < namespaces.size(); other++) {
             Commands.tryToRun("ip", "-n", prefix + "h" + host, "neigh", "del", address(other), "dev", INTERFACE);
         }
     }
 
-    static String address(int host) {
+    public static String address(int host) {
         return "10.77.0." + host;
     }
 

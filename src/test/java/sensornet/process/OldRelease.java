@@ -17,7 +17,7 @@ import javax.tools.ToolProvider;
  * The releases that docs/compatibility.md names, from the history of this repository. Each is compiled once into
  * {@code target/old-release} and runs with the libraries of the present jar.
  */
-enum OldRelease {
+public enum OldRelease {
     V0_1_0("47c3624"),
     V0_2_0("d4aa0f2"),
     V0_3_0("734ff02a"),
@@ -34,18 +34,18 @@ enum OldRelease {
 
     private static final String LIBRARIES = "libraries.jar";
 
-    final String commit;
+    public final String commit;
 
     OldRelease(String commit) {
         this.commit = commit;
     }
 
-    PeerProcess.Launch launch() throws IOException {
+    public PeerProcess.Launch launch() throws IOException {
         return PeerProcess.Launch.of("-cp", classes() + File.pathSeparator + libraries(), "sensornet.cli.PeerCommand");
     }
 
     /** Skips the test where the history does not reach so far: in a source archive or a shallow clone. */
-    Path classes() throws IOException {
+    public Path classes() throws IOException {
         Commands.assumeWorks("git", "cat-file", "-e", commit + "^{commit}");
         Path classes = Path.of("target", "old-release", commit).toAbsolutePath();
         Path lock = Files.createDirectories(classes.getParent()).resolve(commit + ".lock");
@@ -59,7 +59,7 @@ enum OldRelease {
         return classes;
     }
 
-    Path libraries() throws IOException {
+    public Path libraries() throws IOException {
         return classes().resolve(LIBRARIES);
     }
 

@@ -10,23 +10,23 @@ import java.util.Map;
 import sensornet.json.JsonReader;
 
 /** Sends HTTP requests to a {@link PeerProcess}. */
-final class PeerHttp {
+public final class PeerHttp {
     /** Each client keeps its connection, and a peer takes only 64. */
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private PeerHttp() {
     }
 
-    static int port(PeerProcess peer) {
+    public static int port(PeerProcess peer) {
         return Integer.parseInt(peer.httpAddress().replaceAll(".*:", ""));
     }
 
-    static Map<?, ?> status(PeerProcess peer) {
+    public static Map<?, ?> status(PeerProcess peer) {
         return (Map<?, ?>) JsonReader.read(get(peer, "/status").substring(4));
     }
 
     /** Returns the status code, a space, and the body. */
-    static String get(PeerProcess peer, String path) {
+    public static String get(PeerProcess peer, String path) {
         try {
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + peer.httpAddress() + path)).build();
             HttpResponse<String> response = CLIENT.send(request, HttpResponse.BodyHandlers.ofString());

@@ -16,13 +16,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.condition.OS;
 
 /** One real {@code java -jar target/peer.jar}; seen from outside only, as a user sees it. */
-final class PeerProcess {
-    static final Path JAR = Path.of("target", "peer.jar");
+public final class PeerProcess {
+    public static final Path JAR = Path.of("target", "peer.jar");
     private static final Pattern VIEW =
             Pattern.compile("Updated group view: view_id=(\\S+) leader=(\\S+) members=\\[(.*)]");
 
     /** A line {@code Updated group view} of the log. */
-    record ViewLine(String viewId, String leader, List<String> members) {
+    public record ViewLine(String viewId, String leader, List<String> members) {
     }
 
     /**
@@ -32,24 +32,24 @@ final class PeerProcess {
      * @param jvm options for Java
      * @param program what Java runs
      */
-    record Launch(List<String> command, List<String> jvm, List<String> program) {
+    public record Launch(List<String> command, List<String> jvm, List<String> program) {
         /** A peer of a test lives for seconds, too short for the optimising compiler to pay. The other options make its start cheaper. */
-        static final Launch PLAIN = new Launch(List.of(), List.of("-Xmx64m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+        public static final Launch PLAIN = new Launch(List.of(), List.of("-Xmx64m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
                 "-XX:-UsePerfData", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
         /** Less work until it runs, for tests that start very many. */
-        static final Launch CHEAP = new Launch(List.of(), List.of("-Xmx48m", "-Xshare:auto",
+        public static final Launch CHEAP = new Launch(List.of(), List.of("-Xmx48m", "-Xshare:auto",
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
 
-        Launch(List<String> command, List<String> jvm) {
+        public Launch(List<String> command, List<String> jvm) {
             this(command, jvm, List.of("-jar", JAR.toString()));
         }
 
         /** Another program than the present one. */
-        static Launch of(String... program) {
+        public static Launch of(String... program) {
             return new Launch(List.of(), PLAIN.jvm, List.of(program));
         }
 
-        static Launch by(String... command) {
+        public static Launch by(String... command) {
             return new Launch(List.of(command), PLAIN.jvm);
         }
     }
@@ -94,26 +94,26 @@ final class PeerProcess {
         stdin = new BufferedWriter(new OutputStreamWriter(process.getOutputStream(), StandardCharsets.UTF_8));
     }
 
-    static String javaCommand() {
+    public static String javaCommand() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
-    String id() {
+    public String id() {
         return id;
     }
 
-    Path dataDir() {
+    public Path dataDir() {
         return dataDir;
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return process.isAlive();
     }
 
     // ---- stdin
 
     /** Blocks while the peer does not read. Lines of several threads do not mix. */
-    synchronized void feed(List<String> lines) throws IOException {
+    public synchronized void feed(List<String> lines) throws IOException {
         for (String line : lines) {
             stdin.write(line);
             stdin.write('\n');
@@ -121,18 +121,18 @@ final class PeerProcess {
         stdin.flush();
     }
 
-    void endInput() throws IOException {
+    public void endInput() throws IOException {
         stdin.close();
     }
 
     // ---- signals and exit
 
-    void kill9() {
+    public void kill9() {
         kill9(List.of(this));
     }
 
     /** As a power cut of the whole room: none of them sees another one die first. */
-    static void kill9(List<PeerProcess> peers) {
+    public static void kill9(List<PeerProcess> peers) {
         if (OS.WINDOWS.isCurrentOs()) {
             peers.forEach(peer -> peer.process.toHandle().destroyForcibly());
         } else {
@@ -141,23 +141,23 @@ final class PeerProcess {
         peers.forEach(PeerProcess::exitCode);
     }
 
-    void terminate() {
+    public void terminate() {
         signal("TERM");
     }
 
-    void hangUp() {
+    public void hangUp() {
         signal("HUP");
     }
 
-    void pause() {
+    public void pause() {
         signal("STOP");
     }
 
-    void resume() {
+    public void resume() {
         signal("CONT");
     }
 
-    long pid() {
+    public long pid() {
         return process.pid();
     }
 
@@ -171,7 +171,7 @@ final class PeerProcess {
     }
 
     /** Waits for the end. */
-    int exitCode() {
+    public int exitCode() {
         try {
             if (!process.waitFor(Await.PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
                 throw new AssertionError(id + " does not end");
@@ -183,7 +183,7 @@ final class PeerProcess {
     }
 
     /** For cleaning up: never throws, never waits long. */
-    void destroy() {
+    public void destroy() {
         process.destroyForcibly();
         try {
             process.waitFor(5, TimeUnit.SECONDS);
@@ -194,37 +194,37 @@ final class PeerProcess {
 
     // ---- what it shows
 
-    List<String> stderr() {
+    public List<String> stderr() {
         return lines(errors).stream().map(line -> new String(line.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)).toList();
     }
 
-    List<String> console() {
+    public List<String> console() {
         return lines(console);
     }
 
-    List<String> log() {
+    public List<String> log() {
         return WholeLog.lines(logDir.resolve(id + "_log.txt"));
     }
 
     /** Whether a log line holds these words, with no longer id or number in the last place. */
-    boolean logged(String words) {
+    public boolean logged(String words) {
         Pattern pattern = Pattern.compile(Pattern.quote(words) + "(?![A-Za-z0-9_-])");
         return log().stream().anyMatch(line -> pattern.matcher(line).find());
     }
 
-    void awaitLogged(String words) {
+    public void awaitLogged(String words) {
         Await.until(id + " logs: " + words, () -> logged(words));
     }
 
     /** Host and port of its page, when it has said so. */
-    String httpAddress() {
+    public String httpAddress() {
         awaitLogged("Page, /status and /metrics at");
         return log().stream().filter(l -> l.contains("Page, /status")).reduce((a, b) -> b).orElseThrow()
                 .replaceAll(".*https?://([^/]+)/.*", "$1");
     }
 
     /** Every view it installed, in order. */
-    List<ViewLine> views() {
+    public List<ViewLine> views() {
         List<ViewLine> views = new ArrayList<>();
         for (String line : log()) {
             Matcher m = VIEW.matcher(line);
@@ -237,17 +237,17 @@ final class PeerProcess {
     }
 
     /** Null before the first. */
-    ViewLine lastView() {
+    public ViewLine lastView() {
         List<ViewLine> views = views();
         return views.isEmpty() ? null : views.get(views.size() - 1);
     }
 
-    WrittenRows csv() {
+    public WrittenRows csv() {
         return WrittenRows.read(dataDir.resolve(id));
     }
 
     /** For the failure report. */
-    String describe() {
+    public String describe() {
         StringBuilder s = new StringBuilder("==== ").append(id).append(": ")
                 .append(process.isAlive() ? "alive" : "ended with exit code " + process.exitValue())
                 .append(", rows in its CSVs: ").append(csv().rowCount())

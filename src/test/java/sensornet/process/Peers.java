@@ -33,9 +33,9 @@ import sensornet.cli.PeerCommand;
  * The peers of one test: on loopback, with directories and a broadcast port of their own, all gone afterwards. A
  * failed test prints what every peer last saw and said, and leaves its directories in {@code target/it}.
  */
-final class Peers implements BeforeEachCallback, AfterTestExecutionCallback, AfterEachCallback {
+public final class Peers implements BeforeEachCallback, AfterTestExecutionCallback, AfterEachCallback {
     /** Quicker than the defaults, for tests that are not about the default knobs. */
-    static final List<String> QUICK = List.of("--join-timeout", "500ms", "--election-timeout", "1s",
+    public static final List<String> QUICK = List.of("--join-timeout", "500ms", "--election-timeout", "1s",
             "--heartbeat-interval", "500ms", "--heartbeat-timeout", "5s");
     private static final Set<PeerProcess> RUNNING = ConcurrentHashMap.newKeySet();
 
@@ -51,7 +51,7 @@ final class Peers implements BeforeEachCallback, AfterTestExecutionCallback, Aft
     private int broadcastPort;
 
     /** For a test that people learn from: it also keeps its files if it passes, and prints where, with what it has found. */
-    static Peers forLesson() {
+    public static Peers forLesson() {
         Peers peers = new Peers();
         peers.found = new ArrayList<>();
         return peers;
@@ -88,13 +88,13 @@ final class Peers implements BeforeEachCallback, AfterTestExecutionCallback, Aft
     }
 
     /** In a lesson: waits until the peer's log has these words, and shows the newest line with them at the end. */
-    void grep(PeerProcess peer, String words) {
+    public void grep(PeerProcess peer, String words) {
         peer.awaitLogged(words);
         String line = peer.log().stream().filter(each -> each.contains(words)).reduce((earlier, later) -> later).orElseThrow();
         show(peer.id() + "_log.txt: " + line.substring(line.indexOf("] ") + 2));
     }
 
-    void show(String line) {
+    public void show(String line) {
         found.add(line);
     }
 
@@ -102,21 +102,21 @@ final class Peers implements BeforeEachCallback, AfterTestExecutionCallback, Aft
         return context.getExecutionException().filter(e -> !(e instanceof TestAbortedException)).isPresent();
     }
 
-    Path dir() {
+    public Path dir() {
         return dir;
     }
 
-    int broadcastPort() {
+    public int broadcastPort() {
         return broadcastPort;
     }
 
     /** A command that asks that peer. */
-    Jar.Ended ask(PeerProcess host, String... words) {
+    public Jar.Ended ask(PeerProcess host, String... words) {
         return execute(with(List.of(words), "--peer", host.httpAddress()));
     }
 
     /** A command in this process, which saves a start of Java. */
-    Jar.Ended execute(List<String> words) {
+    public Jar.Ended execute(List<String> words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
         int code = new PeerCommand(config -> 0, print, print).execute(with(words, "--data-dir", dir.resolve("data").toString()), Map.of());
@@ -124,27 +124,27 @@ final class Peers implements BeforeEachCallback, AfterTestExecutionCallback, Aft
     }
 
     /** A peer that reads readings from stdin, with quick knobs. */
-    PeerProcess start(String id, String... options) {
+    public PeerProcess start(String id, String... options) {
         return startQuick(id, with(List.of("--sensor", "stdin"), options));
     }
 
     /** A peer with quick knobs and the options given. */
-    PeerProcess startQuick(String id, List<String> options) {
+    public PeerProcess startQuick(String id, List<String> options) {
         return startPlain(id, with(QUICK, options.toArray(String[]::new)));
     }
 
     /** A peer with the default knobs and the options given, in the test's network and directories. */
-    PeerProcess startPlain(String id, List<String> options) {
+    public PeerProcess startPlain(String id, List<String> options) {
         return startAt(dir.resolve("data"), id, with(List.of("--broadcast-port", "" + broadcastPort),
                 options.toArray(String[]::new)));
     }
 
     /** A peer in a directory of its own choice and with no option but those given. */
-    PeerProcess startAt(Path dataDir, String id, List<String> options) {
+    public PeerProcess startAt(Path dataDir, String id, List<String> options) {
         return startAt(dataDir, id, PeerProcess.Launch.PLAIN, options);
     }
 
-    PeerProcess startAt(Path dataDir, String id, PeerProcess.Launch launch, List<String> options) {
+    public PeerProcess startAt(Path dataDir, String id, PeerProcess.Launch launch, List<String> options) {
         Path output = dir.resolve(found != null ? "logs" : "run" + all.size());
         PeerProcess peer = new PeerProcess(id, dataDir, output, output, launch, options);
         all.add(peer);
@@ -152,7 +152,7 @@ final class Peers implements BeforeEachCallback, AfterTestExecutionCallback, Aft
         return peer;
     }
 
-    List<PeerProcess> startAll(String... ids) {
+    public List<PeerProcess> startAll(String... ids) {
         return Arrays.stream(ids).map(id -> found != null ? start(id, "--show-election") : start(id)).toList();
     }
 
@@ -163,11 +163,11 @@ final class Peers implements BeforeEachCallback, AfterTestExecutionCallback, Aft
     // ---- conditions on several peers
 
     /** Until all of them are in one and the same view of exactly these members; returns its leader. */
-    static PeerProcess awaitOneGroup(List<PeerProcess> peers) {
+    public static PeerProcess awaitOneGroup(List<PeerProcess> peers) {
         return awaitOneGroup(peers, Await.PATIENCE);
     }
 
-    static PeerProcess awaitOneGroup(List<PeerProcess> peers, Duration limit) {
+    public static PeerProcess awaitOneGroup(List<PeerProcess> peers, Duration limit) {
         Set<String> ids = peers.stream().map(PeerProcess::id).collect(Collectors.toCollection(TreeSet::new));
         Await.until("one view of " + ids, limit, () -> {
             Set<PeerProcess.ViewLine> last = ConcurrentHashMap.newKeySet();
@@ -185,14 +185,14 @@ final class Peers implements BeforeEachCallback, AfterTestExecutionCallback, Aft
     }
 
     /** Until every peer's CSVs hold that many rows; then they are complete and the same, byte by byte. */
-    static WrittenRows awaitSameRows(int rows, List<PeerProcess> peers) {
+    public static WrittenRows awaitSameRows(int rows, List<PeerProcess> peers) {
         Await.until("the CSVs of all hold " + rows + " rows",
                 () -> peers.stream().allMatch(p -> p.csv().rowCount() >= rows));
         return assertSameRows(rows, peers);
     }
 
     /** Until every peer shows the same bytes and these are what is waited for; then they are complete. */
-    static WrittenRows awaitSame(String what, List<PeerProcess> peers, Predicate<WrittenRows> condition) {
+    public static WrittenRows awaitSame(String what, List<PeerProcess> peers, Predicate<WrittenRows> condition) {
         Await.until("the CSVs of all are the same and hold " + what, () -> {
             WrittenRows first = peers.get(0).csv();
             return condition.test(first) && peers.stream().allMatch(p -> first.sameBytes(p.csv()));
@@ -201,7 +201,7 @@ final class Peers implements BeforeEachCallback, AfterTestExecutionCallback, Aft
         return assertSameRows(csv.rowCount(), peers);
     }
 
-    static WrittenRows assertSameRows(int rows, List<PeerProcess> peers) {
+    public static WrittenRows assertSameRows(int rows, List<PeerProcess> peers) {
         WrittenRows first = peers.get(0).csv();
         assertEquals(rows, first.rowCount(), "rows at " + peers.get(0).id());
         first.assertComplete();
@@ -212,21 +212,21 @@ final class Peers implements BeforeEachCallback, AfterTestExecutionCallback, Aft
     }
 
     /** All but one. */
-    static List<PeerProcess> without(List<PeerProcess> peers, PeerProcess gone) {
+    public static List<PeerProcess> without(List<PeerProcess> peers, PeerProcess gone) {
         return peers.stream().filter(p -> p != gone).toList();
     }
 
-    static PeerProcess highest(List<PeerProcess> peers) {
+    public static PeerProcess highest(List<PeerProcess> peers) {
         return peers.stream().max(Comparator.comparing(PeerProcess::id)).orElseThrow();
     }
 
     // ---- network and files
 
-    static int freeTcpPort() throws IOException {
+    public static int freeTcpPort() throws IOException {
         return FreePorts.next();
     }
 
-    static int freeUdpPort() throws IOException {
+    public static int freeUdpPort() throws IOException {
         return FreePorts.next();
     }
 

@@ -10,14 +10,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** A file system of 2 MiB in memory that somebody else can fill, so that there is no byte left for a peer. */
-final class SmallDisk implements AutoCloseable {
+public final class SmallDisk implements AutoCloseable {
     private final Path dir;
     private final Path ballast;
     /** A mount would outlive a test run that is stopped half-way. */
     private final Thread atExit = new Thread(this::unmount, "unmount");
 
     /** @param dir does not exist yet; skips the test where mounting is not allowed */
-    SmallDisk(Path dir) throws IOException {
+    public SmallDisk(Path dir) throws IOException {
         this.dir = dir;
         this.ballast = dir.resolve("ballast");
         Files.createDirectories(dir);
@@ -25,12 +25,12 @@ final class SmallDisk implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
-    Path dir() {
+    public Path dir() {
         return dir;
     }
 
     /** To the last byte; a writer that goes on finds room only in pages that it has begun. */
-    void fill() throws IOException {
+    public void fill() throws IOException {
         ByteBuffer block = ByteBuffer.allocate(4096);
         try (FileChannel file = FileChannel.open(ballast, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             while (true) {
@@ -44,11 +44,11 @@ final class SmallDisk implements AutoCloseable {
     }
 
     /** Until only so many bytes are free. */
-    void fillUpTo(int free) throws IOException {
+    public void fillUpTo(int free) throws IOException {
         Files.write(ballast, new byte[(int) dir.toFile().getUsableSpace() - free]);
     }
 
-    void makeRoom() throws IOException {
+    public void makeRoom() throws IOException {
         Files.delete(ballast);
     }
 
@@ -58,7 +58,7 @@ final class SmallDisk implements AutoCloseable {
     }
 
     /** "No space left on device", in the system's language. */
-    static String noSpace() {
+    public static String noSpace() {
         return assertThrows(IOException.class, () -> Files.write(Path.of("/dev/full"), new byte[1])).getMessage();
     }
 

@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Where {@link WalkIT} takes place. Three network namespaces are the hosts, each with the package's {@code peer.env}, and a fourth is
+ * Where {@code WalkIT} takes place. Three network namespaces are the hosts, each with the package's {@code peer.env}, and a fourth is
  * the owner's computer, with ntfy. Setup runs in a pseudo-terminal, and the test starts the peers in place of systemd.
  */
-abstract class WalkSite {
-    static final int COMPUTER = 4;
-    static final String NTFY = Lan.address(COMPUTER) + ":8090";
+public abstract class WalkSite {
+    public static final int COMPUTER = 4;
+    public static final String NTFY = Lan.address(COMPUTER) + ":8090";
 
     private static final String SYSTEMCTL = """
             #!/bin/sh
@@ -28,13 +28,13 @@ abstract class WalkSite {
             """;
 
     @RegisterExtension
-    final Peers peers = new Peers();
+    public final Peers peers = new Peers();
 
-    static String first(String pattern, String text) {
+    public static String first(String pattern, String text) {
         return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow(() -> new AssertionError(text)).group();
     }
 
-    Process startNtfy(Lan lan) throws IOException {
+    public Process startNtfy(Lan lan) throws IOException {
         // The test asks far more often than a phone. With its cache in memory, ntfy answers 500 to a poll that meets a message.
         Path config = Files.writeString(peers.dir().resolve("ntfy.yml"), "listen-http: \"" + NTFY + "\"\n"
                 + "visitor-request-limit-burst: 100000\ncache-file: " + peers.dir().resolve("ntfy.db") + "\n");
@@ -42,16 +42,16 @@ abstract class WalkSite {
                 .redirectOutput(peers.dir().resolve("ntfy.out").toFile()).start();
     }
 
-    static String phone(Lan lan, String topic) {
+    public static String phone(Lan lan, String topic) {
         return lan.get(COMPUTER, NTFY, "/" + topic + "/json?poll=1");
     }
 
-    Path etc(int host) {
+    public Path etc(int host) {
         return peers.dir().toAbsolutePath().resolve("host" + host);
     }
 
     /** The package's options, and a systemctl that notes what it is told, and for which no peer starts on port 1. */
-    void install(int host) throws IOException {
+    public void install(int host) throws IOException {
         Path etc = Files.createDirectories(etc(host));
         Files.writeString(etc.resolve("peer.env"), Files.readString(Path.of("src", "deb", "peer.env")).replace("/etc/sensornet", "" + etc)
                 + "PEER_DATA_DIR=" + etc.resolve("data") + "\n");
@@ -59,28 +59,28 @@ abstract class WalkSite {
         assertTrue(systemctl.toFile().setExecutable(true));
     }
 
-    PeerProcess startHost(Lan lan, int host) {
+    public PeerProcess startHost(Lan lan, int host) {
         String[] service = on(lan, host, "sh", "-c", "set -a; . \"$0\"; exec \"$@\"", etc(host).resolve("peer.env").toString());
         return peers.startAt(etc(host).resolve("data"), "lab" + host, PeerProcess.Launch.by(service), List.of());
     }
 
-    TerminalSession terminal(Lan lan, int host, String command) throws IOException {
+    public TerminalSession terminal(Lan lan, int host, String command) throws IOException {
         return new TerminalSession(peers.dir(), peer(lan, host, "", command + " --config-dir \"$0\""));
     }
 
     /** A test that runs in the background has inherited that Ctrl-C is ignored. */
-    String[] peer(Lan lan, int host, String first, String command) {
+    public String[] peer(Lan lan, int host, String first, String command) {
         return on(lan, host, "env", "--default-signal=INT", "sh", "-ec", "cd \"$0\"; PATH=$0:$PATH; " + first
                 + " exec \"$1\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar \"$2\" " + command, etc(host).toString(),
                 PeerProcess.javaCommand(), PeerProcess.JAR.toAbsolutePath().toString());
     }
 
-    void wipe(int host) throws IOException {
+    public void wipe(int host) throws IOException {
         Files.move(etc(host), Files.createTempDirectory(peers.dir(), "lost").resolve("card"));
         install(host);
     }
 
-    static String[] on(Lan lan, int host, String... command) {
+    public static String[] on(Lan lan, int host, String... command) {
         List<String> all = new ArrayList<>(lan.host(host).command());
         all.addAll(List.of(command));
         return all.toArray(String[]::new);

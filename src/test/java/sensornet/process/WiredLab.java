@@ -21,36 +21,36 @@ import sensornet.json.JsonWriter;
 import sensornet.sensor.device.FakeSysfs;
 
 /** Runs real peers that each see their own stand-in for {@code /sys}, and plugs 1-Wire probes into them. */
-final class WiredLab {
+public final class WiredLab {
     private final Peers peers;
     private final Map<String, Path> chips = new HashMap<>();
     private int nextChip;
 
-    WiredLab(Peers peers) {
+    public WiredLab(Peers peers) {
         this.peers = peers;
     }
 
-    Path sysfs(String host) throws IOException {
+    public Path sysfs(String host) throws IOException {
         return Files.createDirectories(peers.dir().resolve("sys-" + host)).toAbsolutePath();
     }
 
-    void plug(String serial, String host, int celsius) throws IOException {
+    public void plug(String serial, String host, int celsius) throws IOException {
         chips.put(serial, new FakeSysfs(sysfs(host)).hwmon(nextChip++, serial, "w1_slave_temp", "temp1_input", celsius + "000"));
     }
 
-    void unplug(String serial) {
+    public void unplug(String serial) {
         FakeSysfs.remove(chips.remove(serial));
     }
 
-    void setTemperature(String serial, int celsius) {
+    public void setTemperature(String serial, int celsius) {
         FakeSysfs.write(chips.get(serial), "temp1_input", celsius + "000");
     }
 
-    PeerProcess start(String host, String sensor) throws IOException {
+    public PeerProcess start(String host, String sensor) throws IOException {
         return start(host, sensor, PeerProcess.Launch.PLAIN);
     }
 
-    PeerProcess start(String host, String sensor, PeerProcess.Launch release) throws IOException {
+    public PeerProcess start(String host, String sensor, PeerProcess.Launch release) throws IOException {
         List<String> options = new ArrayList<>(Peers.QUICK);
         options.addAll(List.of("--broadcast-port", "" + peers.broadcastPort(), "--keep-data", "--sensor-interval=1s", "--sensor", sensor));
         options.addAll(List.of("--notify", "run:true"));
@@ -59,23 +59,23 @@ final class WiredLab {
     }
 
     /** Returns the prefix of a command that is to see the host's probes. */
-    List<String> on(String host) throws IOException {
+    public List<String> on(String host) throws IOException {
         Commands.assumeWorks("unshare", "--map-root-user", "--mount", "true");
         return List.of("unshare", "--map-root-user", "--mount", "sh", "-ec", "mount --bind \"$0\" /sys; exec \"$@\"", "" + sysfs(host));
     }
 
-    static void stop(PeerProcess host) {
+    public static void stop(PeerProcess host) {
         host.terminate();
         host.exitCode();
     }
 
-    void run(PeerProcess host, String... words) {
+    public void run(PeerProcess host, String... words) {
         Jar.Ended result = peers.ask(host, words);
         assertEquals(0, result.code(), result.out());
     }
 
     /** Sends a change with the given JSON names and values. Returns the status, a space, and the body. */
-    String post(PeerProcess host, String path, String... members) {
+    public String post(PeerProcess host, String path, String... members) {
         JsonWriter json = new JsonWriter().beginObject();
         for (int i = 0; i < members.length; i += 2) {
             json.member(members[i], members[i + 1]);
@@ -93,7 +93,7 @@ final class WiredLab {
     }
 
     /** Waits until the response of a route contains a match of the pattern, in which ' stands for a double quote. */
-    static void await(PeerProcess host, String path, String pattern) {
+    public static void await(PeerProcess host, String path, String pattern) {
         Pattern wanted = Pattern.compile(pattern.replace('\'', '"'));
         try {
             Await.until(path + " has " + pattern, () -> wanted.matcher(PeerHttp.get(host, path)).find());
@@ -102,21 +102,21 @@ final class WiredLab {
         }
     }
 
-    static void awaitOffer(PeerProcess asked, String serial, String host, String state) {
+    public static void awaitOffer(PeerProcess asked, String serial, String host, String state) {
         await(asked, "/probes", "'serial':'" + serial + "','host':'" + host + "'[^}]*'state':'" + state + "'");
     }
 
-    static void awaitReplaceable(PeerProcess asked, String serial) {
+    public static void awaitReplaceable(PeerProcess asked, String serial) {
         await(asked, "/probes", "'silent':.*" + serial);
     }
 
-    static void awaitRows(PeerProcess host, String id, int additional) {
+    public static void awaitRows(PeerProcess host, String id, int additional) {
         long wanted = host.csv().rowCount(id) + additional;
         Await.until(id + " has " + wanted + " rows", () -> host.csv().rowCount(id) >= wanted);
     }
 
     /** Waits for the probe's offer, adds it, and names it. Returns its sensor id. */
-    String add(PeerProcess asked, String serial, String host, String name) {
+    public String add(PeerProcess asked, String serial, String host, String name) {
         awaitOffer(asked, serial, host, "new");
         String response = post(asked, "/probes/add", "serial", serial, "host", host);
         assertTrue(response.startsWith("200 "), response);

@@ -22,14 +22,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What a peer shows at one moment: its CSV files by sensor id, as they are on disk. */
-record WrittenRows(Map<String, byte[]> bySensor) {
-    static final String HEADER = "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa";
+public record WrittenRows(Map<String, byte[]> bySensor) {
+    public static final String HEADER = "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa";
 
     /** A row; the fields of the reading as text, since digits must be kept. */
-    record Row(long sequence, String timestamp, String sensor, String values) {
+    public record Row(long sequence, String timestamp, String sensor, String values) {
     }
 
-    static WrittenRows read(Path dir) {
+    public static WrittenRows read(Path dir) {
         Map<String, byte[]> files = new TreeMap<>();
         try (Stream<Path> paths = Files.list(dir)) {
             for (Path path : paths.filter(p -> p.toString().endsWith(".csv")).toList()) {
@@ -44,11 +44,11 @@ record WrittenRows(Map<String, byte[]> bySensor) {
     }
 
     /** Complete lines without the headers. */
-    int rowCount() {
+    public int rowCount() {
         return bySensor.keySet().stream().mapToInt(this::rowCount).sum();
     }
 
-    int rowCount(String sensor) {
+    public int rowCount(String sensor) {
         int lines = 0;
         for (byte b : bySensor.getOrDefault(sensor, new byte[0])) {
             lines += b == '\n' ? 1 : 0;
@@ -57,13 +57,13 @@ record WrittenRows(Map<String, byte[]> bySensor) {
     }
 
     /** {@code timestamp,temperature,humidity,pressure} of one sensor's readings, in the order of its file. */
-    List<String> readings(String sensor) {
+    public List<String> readings(String sensor) {
         return bySensor.containsKey(sensor)
                 ? rowsOf(sensor).stream().map(r -> r.timestamp + "," + r.values).toList() : List.of();
     }
 
     /** All rows of all files; fails if one file's rows are not in ascending order or name another sensor. */
-    List<Row> rows() {
+    public List<Row> rows() {
         List<Row> all = new ArrayList<>();
         bySensor.keySet().forEach(sensor -> all.addAll(rowsOf(sensor)));
         all.sort(Comparator.comparingLong(Row::sequence));
@@ -99,7 +99,7 @@ record WrittenRows(Map<String, byte[]> bySensor) {
     }
 
     /** All files together hold {@code 1..n}, each number once. */
-    void assertComplete() {
+    public void assertComplete() {
         long expected = 1;
         for (Row row : rows()) {
             assertEquals(expected++, row.sequence, "a gap or a repeated sequence number");
@@ -107,7 +107,7 @@ record WrittenRows(Map<String, byte[]> bySensor) {
     }
 
     /** As a reader sees files that are being written: without a line that has no end yet. */
-    WrittenRows withoutTornTail() {
+    public WrittenRows withoutTornTail() {
         Map<String, byte[]> whole = new TreeMap<>();
         bySensor.forEach((sensor, bytes) -> {
             int end = bytes.length;
@@ -121,19 +121,19 @@ record WrittenRows(Map<String, byte[]> bySensor) {
         return new WrittenRows(whole);
     }
 
-    boolean sameBytes(WrittenRows other) {
+    public boolean sameBytes(WrittenRows other) {
         return bySensor.keySet().equals(other.bySensor.keySet()) && bySensor.entrySet().stream()
                 .allMatch(e -> Arrays.equals(e.getValue(), other.bySensor.get(e.getKey())));
     }
 
-    void assertSameBytes(WrittenRows other, String whose) {
+    public void assertSameBytes(WrittenRows other, String whose) {
         assertEquals(bySensor.keySet(), other.bySensor.keySet(), "sensor files " + whose);
         bySensor.forEach((sensor, bytes) -> assertArrayEquals(bytes, other.bySensor.get(sensor),
                 () -> sensor + ".csv differs " + whose));
     }
 
     /** These files go on where the others stop: nothing that was ever shown is gone. */
-    void assertStartsWith(WrittenRows shown, String what) {
+    public void assertStartsWith(WrittenRows shown, String what) {
         shown.bySensor.forEach((sensor, bytes) -> {
             byte[] mine = bySensor.getOrDefault(sensor, new byte[0]);
             assertArrayEquals(bytes, Arrays.copyOf(mine, Math.min(mine.length, bytes.length)),

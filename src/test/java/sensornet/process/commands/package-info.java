@@ -1,0 +1,2 @@
+/** Tests the commands and HTTP routes against running peers. */
+package sensornet.process.commands;

@@ -1,0 +1,133 @@
+package sensornet.process.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import sensornet.process.Browser;
+import sensornet.process.Jar;
+import sensornet.process.PeerHttp;
+import sensornet.process.PeerProcess;
+import sensornet.process.Peers;
+import sensornet.process.WiredLab;
+
+/** An owner changes names and places on the dashboard. Freezer 1 is in the attic, and Freezer 2 was placed in the cellar after that. */
+class RenameIT {
+    private static final String APART = "^AtticFreezer 1.*CellarFreezer 2";
+    private static final String MERGED = "^AtticFreezer 1.*2 probes";
+
+    @RegisterExtension
+    final Peers peers = new Peers();
+    private Browser phone;
+    private PeerProcess host;
+
+    @BeforeEach
+    void startWithTwoFreezers() throws IOException {
+        phone = new Browser(390, 844);
+        host = peers.start("lab1", "--keep-data");
+        Peers.awaitOneGroup(List.of(host));
+        host.feed(List.of("DATA|p1|" + Instant.now() + "|-20||", "DATA|p2|" + Instant.now() + "|-21||"));
+        WiredLab.await(host, "/sensors", "'p2'");
+        command("name", "p1", "Freezer 1");
+        command("name", "p2", "Freezer 2");
+        command("place", "p1", "Attic");
+        command("place", "p2", "Cellar");
+        command("alarm", "add", "Freezer* above -15");
+        phone.size(390, 844, true);
+        phone.open(peers.ask(host, "link", "--change").out().lines().findFirst().orElseThrow());
+        phone.awaitText("#tiles", APART);
+    }
+
+    @AfterEach
+    void closeBrowser() throws IOException {
+        if (phone != null) {
+            phone.close();
+            assertEquals(List.of(), phone.errors());
+        }
+    }
+
+    @Test
+    void nameInUseMergesOnlyAfterAYesAndUndoReturnsTheProbeToItsPlace() throws IOException {
+        rename("p2", "Freezer 1");
+        phone.awaitText("dialog", "^Does this probe measure Freezer 1 too");
+        phone.screenshot(Path.of("target/screenshots/rename-in-use.png"));
+        phone.press("dialog", "No");
+        assertThat(PeerHttp.get(host, "/sensors")).contains("Freezer 2");
+        assertEquals("Freezer 1", phone.evaluate("document.querySelector('dialog [name=name]').value"));
+
+        phone.press("dialog", "Rename");
+        phone.press("dialog", "Yes");
+        phone.awaitText("#tiles", MERGED);
+        phone.press("#done", "Undo");
+        phone.awaitText("#tiles", APART);
+    }
+
+    @Test
+    void separateReturnsAMergedProbeToItsPlace() {
+        rename("p2", "Freezer 1");
+        phone.press("dialog", "Yes");
+        phone.awaitText("#tiles", MERGED);
+        phone.press(".tile", "Freezer 1");
+        phone.press("[data-probe=p2]", "Separate");
+        phone.view("Sensors");
+        phone.awaitText("#tiles", "^AtticFreezer 1.*Cellarp2");
+    }
+
+    @Test
+    void changeOfLetterCaseAndTheCommandDoNotAsk() {
+        rename("p2", "FREEZER 2");
+        phone.awaitText("#tiles", "CellarFREEZER 2");
+        command("name", "p2", "Freezer 1");
+        phone.awaitText("#tiles", "Freezer 1.*2 probes");
+        rename("p1", "Chest freezer");
+        phone.awaitText("#tiles", "Chest freezer.*2 probes");
+        phone.press("#done", "Undo");
+        phone.awaitText("#tiles", "Freezer 1.*2 probes");
+    }
+
+    @Test
+    void pairThatJoinsAnotherSensorGetsNoUndoWhichWouldRenameAllThree() throws IOException {
+        host.feed(List.of("DATA|p3|" + Instant.now() + "|-22||"));
+        WiredLab.await(host, "/sensors", "'p3'");
+        command("name", "p3", "Freezer 2");
+        phone.awaitText("#tiles", "Freezer 2.*2 probes");
+        rename("p2", "Freezer 1");
+        phone.press("dialog", "Yes");
+        phone.awaitText("#done", "merged");
+        assertEquals(null, phone.evaluate("document.querySelector('#done .undo')?.textContent"));
+    }
+
+    @Test
+    void placeTakesTheSpellingOfAnotherSensorButItsOnlySensorCanCorrectIt() {
+        place("p2", "CELLAR");
+        phone.awaitText("#tiles", "CELLARFreezer 2");
+        place("p1", " cellar");
+        phone.awaitText("#tiles", "^CELLARFreezer 1((?!cellar).)*Freezer 2");
+    }
+
+    private void rename(String id, String name) {
+        phone.press("[data-sensor=" + id + "]", "⋯");
+        phone.press("dialog", "Rename");
+        phone.fill("name", name);
+        phone.press("dialog", "Rename");
+    }
+
+    private void place(String id, String place) {
+        phone.press("[data-sensor=" + id + "]", "⋯");
+        phone.press("dialog", "Place");
+        phone.fill("place", place);
+        phone.press("dialog", "Save");
+    }
+
+    private void command(String... words) {
+        Jar.Ended ended = peers.ask(host, words);
+        assertEquals(0, ended.code(), ended::toString);
+    }
+}

@@ -1,0 +1,2 @@
+/** Tests the dashboard of real peers in a real browser. */
+package sensornet.process.dashboard;

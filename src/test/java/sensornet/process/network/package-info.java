@@ -1,0 +1,2 @@
+/** Tests real peers on networks that split, change or carry hostile traffic, with and without TLS. */
+package sensornet.process.network;

@@ -1,0 +1,2 @@
+/** The shared fixtures of the process tests, which are in the subpackages. */
+package sensornet.process;

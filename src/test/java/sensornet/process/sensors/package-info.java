@@ -1,0 +1,2 @@
+/** Tests how real peers get readings from probes, programs and network devices. */
+package sensornet.process.sensors;
