@@ -23,6 +23,7 @@ final class LabelledLines {
     private static final Pattern LEADING_TIME = Pattern.compile("\\[?(\\d[-\\d/.:T ,+]{3,40}(?<=\\d)(?: ?[AP]M|Z| UTC)?)]?[-\\s>:,;|]+");
     private static final Pattern NAMED_TIME = Pattern.compile(
             "(\\p{L}{3,16}) ?[:=] ?(\\d[-\\d/.:T +]{3,40}(?<=\\d)(?: ?[AP]M|Z| UTC)?)[\\s,;|]*");
+    private static final Pattern AMBIGUOUS_DASH = Pattern.compile(":-\\h++\\.?\\d");
 
     private LabelledLines() {
     }
@@ -55,7 +56,20 @@ final class LabelledLines {
         }
         List<String> remarks = text.sample().stream().takeWhile(line -> values(line).isEmpty())
                 .filter(line -> line.length() <= TableFinder.MAX_REMARK_LENGTH).toList();
-        return Sheet.titled(() -> text.encoding() + ", name-value pairs", rows, rows.titles(), remarks);
+        return Sheet.titled(() -> text.encoding() + ", name-value pairs", rows, rows.titles(), remarks)
+                .withOtherLines(sink -> readAmbiguousLines(text, sink));
+    }
+
+    /** Finds the lines that are rejected for a value such as {@code Temperature:- 1.5}. They may be frosts, so the user must be told. */
+    private static void readAmbiguousLines(TextFile text, RecordSource.Sink sink) throws IOException {
+        try (TextFile.Cursor lines = text.open()) {
+            long number = 1;
+            for (String line = lines.next(); line != null; line = lines.next(), number++) {
+                if (AMBIGUOUS_DASH.matcher(line).find() && values(line).isEmpty()) {
+                    sink.accept(new TextRecord(number, List.of(line)));
+                }
+            }
+        }
     }
 
     /** Returns the line's values by name, or an empty map if it has no name-value pairs. */

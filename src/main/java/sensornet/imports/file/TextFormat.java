@@ -47,7 +47,7 @@ final class TextFormat {
         String name = NAMES.getOrDefault(separator, "'" + separator + "'");
         return Sheet.searched("", () -> text.encoding() + ", separated by " + name, sink -> {
             try (TextFile.Cursor lines = text.open()) {
-                new DelimitedText(separator).read(lines, sink);
+                new DelimitedText(separator).read(PaddedSigns.joined(lines, separator, text.sample()), sink);
             }
         });
     }
@@ -72,8 +72,8 @@ final class TextFormat {
     private static long score(List<String> sample, char separator, boolean timed) throws IOException {
         Score score = new Score(separator);
         Iterator<String> lines = sample.iterator();
-        new TableFinder(timed, TableFinder.ANY_LINE, score)
-                .walk(sink -> new DelimitedText(separator).read(() -> lines.hasNext() ? lines.next() : null, sink));
+        TextFile.LineSource joined = PaddedSigns.joined(() -> lines.hasNext() ? lines.next() : null, separator, sample);
+        new TableFinder(timed, TableFinder.ANY_LINE, score).walk(sink -> new DelimitedText(separator).read(joined, sink));
         return score.values + (score.hasTimeTitle ? TIME_TITLE_BONUS : 0);
     }
 

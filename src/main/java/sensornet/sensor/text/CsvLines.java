@@ -276,13 +276,19 @@ final class CsvLines {
         return true;
     }
 
-    private static String[] cells(String line, char separator) {
+    private String[] cells(String line, char separator) {
         String[] cells = line.indexOf('"') < 0 ? line.split(String.valueOf(separator), -1) : quoted(line, separator);
         for (int i = 0; i < cells.length; i++) {
-            cells[i] = Quantities.withPlainSign(cells[i].strip());
+            String cell = Quantities.withMinus(cells[i].strip());
+            String plain = Quantities.withPlainSign(cell);
+            cells[i] = plain.equals(cell) || isIdColumn(i) ? cell : plain; // A freezer may be named "- 80".
             cells[i] = ENGLISH.matcher(cells[i]).matches() ? cells[i].replace(",", "") : cells[i];
         }
         return cells;
+    }
+
+    private boolean isIdColumn(int index) {
+        return index < columns.size() && Meaning.of(columns.get(index), columns.get(index)).isId();
     }
 
     private static String[] quoted(String line, char separator) {

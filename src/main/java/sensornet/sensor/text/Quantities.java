@@ -233,12 +233,14 @@ final class Quantities {
         return lacksZero ? text.substring(0, point) + '0' + text.substring(point) : text;
     }
 
-    /**
-     * Normalises a number's sign. Spreadsheets and browsers write a longer minus in some languages, such as Swedish, and some loggers pad
-     * a number after its sign.
-     */
+    /** Some languages, such as Swedish, have a longer minus, and spreadsheets and browsers write it. */
+    static String withMinus(String text) {
+        return text.startsWith("\u2212") ? '-' + text.substring(1) : text;
+    }
+
+    /** Like {@link #withMinus}, but also removes the spaces that some loggers print between a sign and its digits. */
     static String withPlainSign(String text) {
-        String plain = text.startsWith("\u2212") ? '-' + text.substring(1) : text;
+        String plain = withMinus(text);
         boolean mayBePadded = plain.length() > 2 && Character.isSpaceChar(plain.charAt(1)); // Spares most values the pattern.
         return mayBePadded ? PADDED_SIGN.matcher(plain).replaceFirst("$1") : plain;
     }

@@ -20,7 +20,7 @@ final class SketchLine {
     static final String VALUE = "value";
 
     /** A sign with spaces before the digits. In "Temperature:- 21.5", the dash may be punctuation, so that line is rejected. */
-    private static final String PADDED_SIGN = "(?:(?<!:)[-+\u2212] ++(?=[.\\d]))?";
+    private static final String PADDED_SIGN = "(?:(?:(?<!:)-|[+\u2212])\\p{Zs}++(?=[.\\d]))?";
     private static final String NUMBER = "[-+\u2212]?(?:\\d++(?:\\.\\d++|,\\d{1,2}+(?![\\d.]))?|\\.\\d++)(?:[eE][-+]?\\d++)?";
     private static final String DEGREES = "(?:[\u00b0\u00ba*'\ufffd]|\u00c2\u00b0|(?i:deg(?:rees?)?))";
     private static final String CELSIUS = "(?:" + DEGREES + " ?)?(?i:celsius|c)|\u2103";
@@ -130,7 +130,7 @@ final class SketchLine {
     }
 
     private static Field field(String label, String digits, String written) {
-        String number = digits.replace(',', '.').replace(" ", "");
+        String number = Quantities.withPlainSign(digits).replace(',', '.');
         String unit = written == null || !Character.isDigit(number.charAt(number.length() - 1)) ? "" : normalizeUnit(written);
         Matcher sentence = SENTENCE.matcher(label);
         String name = sentence.matches() ? sentence.group(1) : LETTERS.getOrDefault((label + ' ' + unit).toLowerCase(Locale.ROOT), label);

@@ -88,12 +88,21 @@ class SpellingsTest {
         assertEquals("a|-0.5||", taken("DATA|a||-  .5||"));
         assertEquals("own|-2.5|61|", taken("Temperature: -  2.5 C, Humidity: 61 %"));
         assertEquals("own|-2.5|61|", taken("temp=- 2.5 hum=61"));
+        assertEquals("own|-2.5|+61|", taken("temp:\u2212\u00a02.5 hum:+ 61"));
+        assertEquals("a|-20|||flow_c=-3", taken("sensor_id,temperature_c,flow_c\na,-\u00a020,- 3"));
     }
 
     @Test
     void dashThatIsNoSignKeepsItsMeaning() {
         assertEquals("a||61|", taken("a,,- -,61,"));
         assertEquals(Map.of(), LabelledFields.of("Temperature:- 21.5"));
+        assertEquals(Map.of(), LabelledFields.of("Temperature: - -21.5"));
+        assertEquals("- -21.5", Quantities.withPlainSign("- -21.5"));
+    }
+
+    @Test
+    void nameThatLooksLikeAPaddedNumberKeepsItsId() {
+        assertEquals(taken("{\"sensor\":\"- 70\",\"temperature_c\":-69}"), taken("sensor,temperature_c\n- 70,-69"));
     }
 
     @Test
