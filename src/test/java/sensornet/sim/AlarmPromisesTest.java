@@ -46,6 +46,16 @@ class AlarmPromisesTest {
         new HostFaultRun(seed).run();
     }
 
+    @Test
+    void outageMessageMayWaitForAHostThatWentOfflineJustAfterItsClockWasSet() {
+        new HostFaultRun(1_650_240).run();
+    }
+
+    @Test
+    void alarmAfterASnoozeMayBeRaisedAgainIfItsHostFailsInThatInstant() {
+        new AlarmRun(1_650_173).run();
+    }
+
     /** Reports every seed that fails. The default seeds must also reach all those cases. */
     private static void assertSeedsPass(int defaultSeeds, List<String> cases, LongFunction<Map<String, Integer>> run) {
         Map<String, Integer> seen = new TreeMap<>();

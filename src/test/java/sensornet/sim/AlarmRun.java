@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import sensornet.alarm.AlarmBoard;
 import sensornet.alarm.AlarmDesk;
@@ -284,11 +283,8 @@ final class AlarmRun {
         }
         for (String sensor : firstBad.keySet()) {
             List<Notice> told = received.stream().filter(notice -> notice.sensor().equals(sensor) && notice.rule().equals(RULE)).toList();
-            Set<String> alarms = new TreeSet<>(told.stream().filter(notice -> notice.state() == Notice.State.RAISED)
-                    .filter(duplicates::fellDueAfterLastMerge).map(Notice::alarm).toList());
             assertHolds("A2: " + sensor + " rang", told.stream().anyMatch(notice -> notice.state() == Notice.State.RAISED));
-            assertHolds("A3: one alarm for " + sensor + ", not " + alarms, alarms.size() <= 1 + alarms.stream()
-                    .filter(acknowledged::contains).count()); // a snooze after an acknowledgement ends with a new alarm
+            assertNoNeedlessAlarm(sensor, told);
             assertHolds("the last message of " + sensor + " is the all-clear", told.get(told.size() - 1).state() == Notice.State.CLEARED);
         }
         for (LogbookEvent event : hosts.of("A").member.logbook.all(Notice.KIND)) {
@@ -297,6 +293,17 @@ final class AlarmRun {
             assertHolds("A2: " + notice + " was sent", notice.state() == Notice.State.REMINDER || wasSent);
         }
         count(wasCut ? "cut" : "whole");
+    }
+
+    /** A snooze after an acknowledgement ends with a new alarm. If a host fails just as it raises that alarm, one more may follow. */
+    private void assertNoNeedlessAlarm(String sensor, List<Notice> told) {
+        List<Notice> raised = told.stream().filter(notice -> notice.state() == Notice.State.RAISED)
+                .filter(duplicates::fellDueAfterLastMerge).toList();
+        List<String> alarms = raised.stream().map(Notice::alarm).distinct().toList();
+        long renewals = alarms.stream().filter(acknowledged::contains).count();
+        long interrupted = raised.stream().filter(duplicates::fellDueAsAHostFailed).map(Notice::alarm).distinct()
+                .filter(alarm -> alarms.indexOf(alarm) > 0).count();
+        assertHolds("A3: one alarm for " + sensor + ", not " + alarms, alarms.size() <= 1 + renewals + Math.min(renewals, interrupted));
     }
 
     private void note(String what) {

@@ -56,6 +56,10 @@ final class DuplicateJudge {
         return dueTimes.get(notice.key()) > lastPartitionedAt;
     }
 
+    boolean fellDueAsAHostFailed(Notice notice) {
+        return failures.containsValue(dueTimes.get(notice.key()));
+    }
+
     /** Returns, for each earlier copy of this message, why it was not the last. */
     List<Cause> arrives(String channel, Notice notice, Host sender, boolean isAnswered, long now) {
         List<String> view = sender.member.logbook.roster().keepers();

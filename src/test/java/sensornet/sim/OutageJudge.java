@@ -106,7 +106,17 @@ final class OutageJudge {
 
     /** If clocks have stopped, the message may be lost when a host restarts again before it is sent. */
     void lostPower(long now) {
-        unreported.removeIf(outage -> world.wasEver(outage.to(), now, moment -> !moment.hostsWith(Fact.CLOCK_BEHIND).isEmpty()));
+        unreported.removeIf(outage -> hasStoppedClocks(outage, now));
+    }
+
+    /** If clocks have stopped, the message may also wait for a host that has lost its network since the outage. */
+    private boolean mayWaitForAHost(Unreported outage, long now) {
+        return hasStoppedClocks(outage, now) && world.now().hostsWith(Fact.OFFLINE).stream()
+                .anyMatch(host -> world.wasEver(outage.to(), now, moment -> moment.isConnected(host)));
+    }
+
+    private boolean hasStoppedClocks(Unreported outage, long now) {
+        return world.wasEver(outage.to(), now, moment -> !moment.hostsWith(Fact.CLOCK_BEHIND).isEmpty());
     }
 
     void arrives(String channel, Notice notice) {
@@ -130,7 +140,7 @@ final class OutageJudge {
         lastRunning = now;
         if (!moment.connectedHosts().isEmpty() && now > settledAt + HOLD_MS + SLACK_MS) {
             unreported.forEach(outage -> check.accept(outage.channel() + " has got the message about the outage from minute "
-                    + outage.from() / MINUTE + " to " + outage.to() / MINUTE, false));
+                    + outage.from() / MINUTE + " to " + outage.to() / MINUTE, mayWaitForAHost(outage, now)));
         }
     }
 
