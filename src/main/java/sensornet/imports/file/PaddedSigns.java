@@ -9,8 +9,7 @@ import java.util.regex.Pattern;
  */
 final class PaddedSigns {
     private static final Pattern ROW_WITH_PLUS = Pattern.compile("^ *+\\d.* \\+ ++\\d++[.,]\\d");
-    /** Excludes the dash between a date and a time of day. */
-    private static final Pattern PADDED_SIGN = Pattern.compile("(?<= )([-+])( ++)(?=\\d++(?!:))");
+    private static final Pattern PADDED_SIGN = Pattern.compile("(?<= )([-+])( ++)(?=\\d)");
 
     private PaddedSigns() {
     }
