@@ -770,7 +770,7 @@
           <excludedEnvironmentVariables>${test.hiddenVariables}</excludedEnvironmentVariables>
           <!-- Process tests mostly wait. Each has a broadcast port and directories of its own. -->
           <forkCount>${test.forks}</forkCount>
-          <!-- The same on every machine. The slowest, setup.WalkIT, then starts early, and does not run alone at the end. -->
+          <!-- The same on every machine. The slowest, in setup and releases, then start early, and do not run alone at the end. -->
           <runOrder>reversealphabetical</runOrder>
           <includesFile>${quick.processTests}</includesFile>
           <!-- By default, the tests would use the jar, which has no bridges. -->
