@@ -1,14 +1,18 @@
 package sensornet.imports.file;
 
 import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * Keeps a padded number such as {@code - 20.5} in one cell of a table that is separated by spaces. A lone dash may also be an empty cell,
- * but a lone plus may not. So this applies only to a file that has a padded plus in a row.
+ * Keeps a padded number such as {@code - 20.5} in one cell of a table that is separated by spaces. A lone dash may also be an empty cell or
+ * a separator, but a lone plus may not. So a dash counts as a sign only at a position where some row has a padded plus.
  */
 final class PaddedSigns {
-    private static final Pattern ROW_WITH_PLUS = Pattern.compile("^ *+\\d.* \\+ ++\\d++[.,]\\d");
+    private static final Pattern ROW = Pattern.compile("^ *+\\d");
+    private static final Pattern PADDED_PLUS = Pattern.compile("(?<= )\\+ ++\\d++[.,]\\d");
     private static final Pattern PADDED_SIGN = Pattern.compile("(?<= )([-+])( ++)(?=\\d)");
 
     private PaddedSigns() {
@@ -16,12 +20,18 @@ final class PaddedSigns {
 
     /** Returns the lines with each sign moved next to its digits, which keep their place below the titles. */
     static TextFile.LineSource joined(TextFile.LineSource lines, char separator, List<String> sample) {
-        if (separator != DelimitedText.BLANKS || sample.stream().noneMatch(ROW_WITH_PLUS.asPredicate())) {
+        Set<Integer> positions = separator == DelimitedText.BLANKS ? signPositions(sample) : Set.of();
+        if (positions.isEmpty()) {
             return lines;
         }
         return () -> {
             String line = lines.next();
-            return line == null ? null : PADDED_SIGN.matcher(line).replaceAll("$2$1");
+            return line == null ? null : PADDED_SIGN.matcher(line).replaceAll(sign -> positions.contains(sign.start()) ? "$2$1" : "$0");
         };
+    }
+
+    private static Set<Integer> signPositions(List<String> sample) {
+        return sample.stream().filter(ROW.asPredicate()).flatMap(row -> PADDED_PLUS.matcher(row).results()).map(MatchResult::start)
+                .collect(Collectors.toSet());
     }
 }
