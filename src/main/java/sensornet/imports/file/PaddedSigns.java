@@ -26,8 +26,12 @@ final class PaddedSigns {
         }
         return () -> {
             String line = lines.next();
-            return line == null ? null : PADDED_SIGN.matcher(line).replaceAll(sign -> positions.contains(sign.start()) ? "$2$1" : "$0");
+            return line == null ? null : moveSigns(line, positions);
         };
+    }
+
+    private static String moveSigns(String line, Set<Integer> positions) {
+        return PADDED_SIGN.matcher(line).replaceAll(sign -> positions.contains(sign.start()) ? "$2$1" : "$0");
     }
 
     private static Set<Integer> signPositions(List<String> sample) {
