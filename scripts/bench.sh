@@ -14,7 +14,7 @@ if [ ! -f "$out/classpath" ] || [ pom.xml -nt "$out/classpath" ]; then
     mvn -q -B -Pbench dependency:build-classpath -Dmdep.outputFile="$out/classpath" -Dmdep.includeScope=test \
         >"$out/build.log" 2>&1 || { cat "$out/build.log" >&2; exit 1; }
 fi
-for release in 0.4.0:09dd3bfd 0.5.0:7e3d44fa 0.6.0:bf5c5d77 0.7.0:8174245d 0.8.0:e2e67221 0.9.0:d4ffa579 0.10.0:20a222d4 0.11.0:e23fa917 0.12.0:864c15e0 0.13.0:3b1cbad2 0.14.0:67028123; do
+for release in 0.4.0:09dd3bfd 0.5.0:7e3d44fa 0.6.0:bf5c5d77 0.7.0:8174245d 0.8.0:e2e67221 0.9.0:d4ffa579 0.10.0:20a222d4 0.11.0:e23fa917 0.12.0:864c15e0 0.13.0:3b1cbad2 0.14.0:67028123 0.15.0:39a03d34; do
     version=${release%:*}
     case " $* " in *[\ ,]"$version"[\ ,]*) ;; *) continue ;; esac
     git show "${release#*:}:scripts/peer" >"$out/peer-$version.jar.sh"

@@ -1,14 +1,14 @@
 # Three peers on one machine, with made-up readings, to try the image:
 #
-#   mvn -Pimage -Dmaven.test.skip package && docker load -i target/sensornet_0.15.0_image.tar
+#   mvn -Pimage -Dmaven.test.skip package && docker load -i target/sensornet_0.16.0_image.tar
 #   docker compose -f scripts/compose.yaml up          then open http://localhost:8081/
 #
 # On several machines, each runs one peer in the network of its host, since broadcast does not leave a container's own:
 #
 #   docker run -d --restart unless-stopped --network host -v sensornet:/data -e PEER_BIND=eth0 -e PEER_SENSOR=none \
-#       sensornet:0.15.0 --peer-id attic
+#       sensornet:0.16.0 --peer-id attic
 x-peer: &peer
-  image: sensornet:0.15.0
+  image: sensornet:0.16.0
   restart: unless-stopped
   environment:
     PEER_BIND: eth0
