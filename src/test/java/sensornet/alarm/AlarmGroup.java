@@ -109,8 +109,8 @@ final class AlarmGroup {
 
     /** Two views at once. */
     void cut(List<String> one, List<String> other) {
-        logbooks.view(one, one, true);
-        logbooks.view(other, other, true);
+        logbooks.view(one, true);
+        logbooks.view(other, true);
         settle();
     }
 
@@ -130,7 +130,7 @@ final class AlarmGroup {
     }
 
     void belowQuorum(String... ids) {
-        logbooks.view(List.of(ids), List.of(ids), false);
+        logbooks.view(List.of(ids), false);
         settle();
     }
 

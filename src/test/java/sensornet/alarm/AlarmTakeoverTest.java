@@ -50,13 +50,12 @@ class AlarmTakeoverTest extends FreezerScenario {
     }
 
     @Test
-    void watcherWhoseStreamOfReadingsStallsStepsDownOnlyIfAnotherHostSupportsTakeover() {
+    void watcherWhoseStreamOfReadingsStallsStepsDownOnlyIfAnotherHostCanTakeOver() {
         Logbook logbook = new MemoryLogbooks(() -> 0).host("a");
         logbook.append("", Edit.put("host.stalled", "a", Map.of("parts", "FEED")));
         StandbyWatcher standby = new StandbyWatcher(new DegradedHosts(logbook));
-        List<String> all = List.of("a", "b");
-        assertFalse(standby.takesPart(new Roster("a", all, all, true, true, List.of(), all)));
-        assertTrue(standby.takesPart(new Roster("a", all, all, true, true, List.of(), List.of("a"))));
+        assertFalse(standby.takesPart(new Roster("a", List.of("a", "b"), true, true)));
+        assertTrue(standby.takesPart(new Roster("a", List.of("a"), true, true)));
     }
 
     @Test
@@ -144,13 +143,5 @@ class AlarmTakeoverTest extends FreezerScenario {
         assertEquals(List.of(), g.board("a").alarms(), "a has not seen the good readings, and must not undo the all-clear");
         g.run(20 * MINUTE);
         assertNothingSent();
-    }
-
-    @Test
-    void standbyIsInactiveIfTheWatcherRunsAnIncompatibleRelease() {
-        StandbyWatcher standby = new StandbyWatcher(new DegradedHosts(g.member("b").logbook));
-        List<String> all = List.of("a", "b", "c");
-        assertFalse(standby.takesPart(new Roster("b", all, all, true, true, List.of("a"))));
-        assertTrue(standby.takesPart(new Roster("b", all, all, true, true, List.of("c"))));
     }
 }

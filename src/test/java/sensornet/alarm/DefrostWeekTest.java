@@ -144,7 +144,7 @@ class DefrostWeekTest {
             g.freeze("a", "b", "c");
             g.start("a", "b", "c");
         } else {
-            String watcher = g.member("a").logbook.roster().keepers().get(0);
+            String watcher = g.member("a").logbook.roster().members().get(0);
             g.kill(watcher);
             g.start(watcher);
         }

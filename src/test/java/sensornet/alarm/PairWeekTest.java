@@ -189,7 +189,7 @@ class PairWeekTest {
             g.start(running);
         } else if (what == 1) {
             note("the watcher restarts");
-            String watcher = g.member("a").logbook.roster().keepers().get(0);
+            String watcher = g.member("a").logbook.roster().members().get(0);
             g.kill(watcher);
             g.start(watcher);
         }

@@ -1,6 +1,5 @@
 package sensornet.alarm;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.health.Finding;
-import sensornet.internal.health.Part;
 
 /** Each watched sensor has one silence limit, and the owner can see it. */
 @Tag("long")
@@ -217,27 +215,6 @@ class SilenceLimitTest extends FreezerScenario {
         }
         g.add("radio above -15");
         assertTrue(advice().get(0).contains("'radio silent for 3h'"), advice().get(0));
-    }
-
-    @Test
-    void sensorRepeatingAStaleReadingIsReportedSilentOnlyAfterAHungHostOnAnOlderReleaseLeaves() throws RuleException {
-        g.logbooks.noDeputies.add("a");
-        g.view("a", "b", "c");
-        g.reports("dead", -20);
-        watch("* above -15");
-        g.run(5 * MINUTE);
-        g.member("a").hung.add(Part.ALARM);
-        g.stops("dead");
-        g.stops("freezer");
-        long died = g.wall("c");
-        for (int poll = 0; poll < 30; poll++) {
-            g.run(10 * SECOND);
-            g.record("c", "freezer", died, Rule.TEMPERATURE, -20);
-        }
-        assertEquals(List.of("dead"), g.received.stream().map(Notice::sensor).toList());
-        g.kill("a");
-        g.run(MINUTE);
-        assertThat(g.news()).anyMatch(message -> message.startsWith("raised: freezer has been silent"));
     }
 
     private static boolean isRepeat(RepeatedRows repeats, CommittedReading reading, long time) {

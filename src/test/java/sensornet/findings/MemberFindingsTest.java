@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,15 +20,25 @@ import sensornet.status.Snapshot;
 import sensornet.status.StatusSource;
 
 class MemberFindingsTest {
+    private static final Member SELF = new Member(Identity.drawn("a", 1), "127.0.0.1", 1);
+
     @ParameterizedTest
     @CsvSource({"true,true,[]", "false,true,[below_quorum]", "true,false,[catching_up]"})
     void missingQuorumOrIncompleteLogbookIsReportedAsTrouble(boolean isQuorate, boolean isCaughtUp, String expected) {
-        Member self = new Member(new Identity("a", 1), "127.0.0.1", 1);
-        Snapshot state = new Snapshot(null, self, "g", null, null, new View(null, List.of(self), isQuorate), true, true, 1, 0, 0, 0, 0, 0,
-                null, 0, List.of(), 0, 0, List.of(), null, 0, null, null, null, List.of(), null, List.of(), List.of());
-        Roster roster = new Roster("a", List.of("a"), List.of("a"), isQuorate, isCaughtUp, List.of());
-        assertEquals(expected, new FindingList(MemberFindings.ofView(state, roster, true, "")).of(Finding.Severity.TROUBLE).stream()
-                .map(Finding::kind).toList().toString());
+        assertEquals(expected, troubles(List.of(SELF), isQuorate, isCaughtUp).stream().map(Finding::kind).toList().toString());
+    }
+
+    @Test
+    void memberThatAnotherLeaderAdmittedIsReportedIfItsReleaseIsTooOld() {
+        Member old = new Member(new Identity("b", 0x5e4509L << 40), "127.0.0.1", 2);
+        assertEquals(List.of(MemberFindings.oldRelease("b")), troubles(List.of(SELF, old), true, true));
+    }
+
+    private static List<Finding> troubles(List<Member> members, boolean isQuorate, boolean isCaughtUp) {
+        Snapshot state = new Snapshot(null, SELF, "g", null, null, new View(null, members, isQuorate), true, true, 1, 0, 0, 0, 0, 0,
+                null, 0, List.of(), 0, 0, List.of(), null, 0, null, null, null, List.of(), null, List.of(), List.of(), null);
+        Roster roster = new Roster("a", members.stream().map(Member::id).toList(), isQuorate, isCaughtUp);
+        return new FindingList(MemberFindings.ofView(state, roster, "")).of(Finding.Severity.TROUBLE);
     }
 
     @ParameterizedTest

@@ -52,7 +52,7 @@ final class FuzzedTrio {
         if (peers.containsKey(before.identity())) {
             kill(index); // whoever is left hears of it
         }
-        Identity identity = new Identity(before.id(), before.identity().incarnation() + 0x1000);
+        Identity identity = Identity.drawn(before.id(), before.identity().incarnation() + 0x1000);
         members.set(index, new Member(identity, before.host(), before.port()));
         start(members.get(index));
     }

@@ -36,7 +36,7 @@ class PoisonTest {
     }
 
     private static Member stranger(int n) {
-        return new Member(new Identity("evil" + n, n), "127.0.0.1", 6_000 + n % 50_000);
+        return new Member(Identity.drawn("evil" + n, n), "127.0.0.1", 6_000 + n % 50_000);
     }
 
     @Test
@@ -224,12 +224,12 @@ class PoisonTest {
         LonePeer member = trio.peer(0);
         LonePeer leader = trio.peer(2);
         ViewId view = leader.protocol.group().view().id();
-        Identity unknown = new Identity("unknown", 1);
+        Identity unknown = Identity.drawn("unknown", 1);
         sensornet.model.Run run = new sensornet.model.Run(unknown, MAX, 1, Script.reading("s", 1).getBytes());
         member.protocol.onMessage(leader.self, new Message.Append(view, MAX, new Entries(MAX, run)));
         member.protocol.onMessage(leader.self, new Message.Commit(view, MAX));
         member.protocol.onMessage(leader.self, new Message.Heartbeat(view, MAX, MAX, 0));
-        leader.protocol.onMessage(member.self, new Message.SequencerRequest(view, run));
+        leader.protocol.onMessage(member.self, new Message.SequencerRequest(view, run, false));
         leader.protocol.onMessage(member.self, new Message.Ack(view, MAX));
         leader.protocol.onMessage(member.self, new Message.HeartbeatAck(view, MAX, MAX, 0));
         leader.protocol.onMessage(member.self, new Message.HeartbeatAck(view, 0, MAX, 0));

@@ -12,7 +12,7 @@ import sensornet.wire.Message;
 /** Whatever ends a peer, what its sensors gave and no group took is on disk for the next start. */
 class PutAsideTest {
     private static final String READING = "DATA|s1|2026-01-01T00:00:10Z|1.5||";
-    private final LonePeer peer = new LonePeer(new Member(new Identity("a", 1), "127.0.0.1", 5001));
+    private final LonePeer peer = new LonePeer(new Member(Identity.drawn("a", 1), "127.0.0.1", 5001));
 
     private void assertPutAside(String reason) {
         assertTrue(peer.stopped.startsWith(reason), peer.stopped);
@@ -23,7 +23,7 @@ class PutAsideTest {
     @Test
     void aRefusedNewcomerPutsItsReadingsAside() {
         assertTrue(peer.offer(READING));
-        peer.protocol.onMessage(new Member(new Identity("b", 2), "127.0.0.1", 5002), new Message.Refused("id in use"));
+        peer.protocol.onMessage(new Member(Identity.drawn("b", 2), "127.0.0.1", 5002), new Message.Refused("id in use"));
         assertPutAside("refused by b");
     }
 

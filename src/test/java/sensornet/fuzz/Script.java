@@ -30,7 +30,7 @@ final class Script {
     }
 
     static Member member(String id, long incarnation) {
-        return new Member(new Identity(id, incarnation), "127.0.0.1", 5_000 + (int) incarnation);
+        return new Member(Identity.drawn(id, incarnation), "127.0.0.1", 5_000 + (int) incarnation);
     }
 
     static void play(LonePeer peer, byte[] script) {

@@ -64,7 +64,7 @@ class AdmissionTest {
 
     @Test
     void whileAGroupElectsItLetsNewcomersWait() {
-        a.membership.onGone(B.identity(), "killed");
+        a.membership.onGone(B.identity(), Failure.KILLED);
         a.membership.onRequest(request(C));
         a.membership.onRequest(request(C));
         assertEquals(1, a.count(C, Message.Wait.class));
@@ -166,7 +166,7 @@ class AdmissionTest {
     /** The member may be gone, and nobody has noticed yet (F20). */
     @Test
     void whoHasTheIdOfAMemberWaitsUntilThatOneHasAnswered() {
-        Member again = new Member(new Identity("b", 9), "127.0.0.1", 5009);
+        Member again = new Member(Identity.drawn("b", 9), "127.0.0.1", 5009);
         a.membership.onRequest(request(again));
         assertEquals(1, a.count(again, Message.Wait.class));
         assertEquals(List.of(B), a.outside.probed());
@@ -186,7 +186,7 @@ class AdmissionTest {
 
     @Test
     void theLeadersOwnIdIsRefusedAtOnce() {
-        Member other = new Member(new Identity("a", 9), "127.0.0.1", 5009);
+        Member other = new Member(Identity.drawn("a", 9), "127.0.0.1", 5009);
         joins(other);
         assertEquals(1, a.count(other, Message.Refused.class));
         assertEquals(0, a.count(other, Message.AddedToNetwork.class));
@@ -194,11 +194,11 @@ class AdmissionTest {
 
     @Test
     void ofTwoNewcomersWithOneIdOneWaits() {
-        Member other = new Member(new Identity("c", 9), "127.0.0.1", 5009);
+        Member other = new Member(Identity.drawn("c", 9), "127.0.0.1", 5009);
         joins(C);
         joins(other);
         assertEquals(1, a.count(other, Message.Wait.class));
-        a.membership.onGone(C.identity(), "killed");
+        a.membership.onGone(C.identity(), Failure.KILLED);
         a.passes(50);
         joins(other);
         assertEquals(1, a.count(other, Message.AddedToNetwork.class));
@@ -263,7 +263,7 @@ class AdmissionTest {
     @Test
     void whileARoundIsUnderWayNobodyIsInvited() {
         joins(C);
-        a.membership.onGone(B.identity(), "killed");
+        a.membership.onGone(B.identity(), Failure.KILLED);
         a.outside.pass(50);
         a.hears(C, new Message.Fetch(new ViewId(1, B.identity()), 1, Message.Fetch.NO_HASH));
         assertEquals(1, a.count(C, Message.AddedToNetwork.class));

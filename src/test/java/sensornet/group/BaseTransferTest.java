@@ -17,7 +17,7 @@ import sensornet.model.ViewMark;
 import sensornet.wire.Message;
 
 class BaseTransferTest {
-    private static final ViewId VIEW = new ViewId(3, new Identity("a", 1));
+    private static final ViewId VIEW = new ViewId(3, Identity.drawn("a", 1));
 
     private final BaseTransfer transfer = new BaseTransfer(10_000);
 
@@ -68,7 +68,7 @@ class BaseTransferTest {
     private static Base base(long seq, int origins) {
         Map<Identity, Long> lastOf = new HashMap<>();
         for (int i = 1; i <= origins; i++) {
-            lastOf.put(new Identity("p", i), (long) i);
+            lastOf.put(Identity.drawn("p", i), (long) i);
         }
         return new Base(seq, 42, new ViewMark(VIEW, 1), lastOf);
     }

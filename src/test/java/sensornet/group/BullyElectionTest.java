@@ -22,7 +22,7 @@ class BullyElectionTest {
     private final PeerFixture a = new PeerFixture(A).in(D, A, B, C, D);
 
     private long lost(PeerFixture peer, Member highest) {
-        peer.membership.onGone(D.identity(), "killed");
+        peer.membership.onGone(D.identity(), Failure.KILLED);
         return peer.sent(highest, Message.Election.class).get(0).round();
     }
 
@@ -42,7 +42,7 @@ class BullyElectionTest {
     @Test
     void theHighestMemberCoordinatesAtOnce() {
         PeerFixture c = new PeerFixture(C).in(D, A, B, C, D);
-        c.membership.onGone(D.identity(), "killed");
+        c.membership.onGone(D.identity(), Failure.KILLED);
         assertEquals(Phase.COORDINATING, c.group.phase());
     }
 
@@ -59,7 +59,7 @@ class BullyElectionTest {
         assertEquals(Phase.COORDINATING, a.group.phase());
         // B's round does not end, and this peer does not ask again: C would say OK again (F15c).
         a.hears(B, new Message.Coordinator("b", a.next(B)));
-        a.membership.onGone(B.identity(), "killed");
+        a.membership.onGone(B.identity(), Failure.KILLED);
         assertEquals(Phase.COORDINATING, a.group.phase());
     }
 
@@ -67,9 +67,9 @@ class BullyElectionTest {
     @Test
     void aHigherMemberThatDiesIsNotWaitedFor() {
         lost(a, C);
-        a.membership.onGone(C.identity(), "killed");
+        a.membership.onGone(C.identity(), Failure.KILLED);
         assertEquals(1, a.count(B, Message.Election.class));
-        a.membership.onGone(B.identity(), "killed");
+        a.membership.onGone(B.identity(), Failure.KILLED);
         assertEquals(Phase.COORDINATING, a.group.phase());
     }
 
@@ -78,7 +78,7 @@ class BullyElectionTest {
         a.hears(C, new Message.Ok(0));
         long round = lost(a, C);
         a.hears(C, new Message.Ok(round));
-        a.membership.onGone(C.identity(), "killed");
+        a.membership.onGone(C.identity(), Failure.KILLED);
         assertEquals(List.of(round + 1), a.sent(B, Message.Election.class).stream().map(Message.Election::round).toList());
     }
 
@@ -160,19 +160,19 @@ class BullyElectionTest {
     /** Its view was installed there, and its coordinator died before this peer could install it (F17). */
     @Test
     void whoIsInTheViewThatWasPromisedHereGoesOnWithThisPeer() {
-        Member e = new Member(new Identity("e", 5), "127.0.0.1", 5005);
+        Member e = new Member(Identity.drawn("e", 5), "127.0.0.1", 5005);
         ViewId round = a.next(D);
         a.hears(D, new Message.Coordinator("d", round));
         a.hears(e, new Message.Election("e", round, 5));
         assertEquals(List.of(new Message.Ok(5)), a.sent(e, Message.Ok.class));
-        a.membership.onGone(D.identity(), "killed");
-        a.membership.onGone(C.identity(), "killed");
-        a.membership.onGone(B.identity(), "killed");
+        a.membership.onGone(D.identity(), Failure.KILLED);
+        a.membership.onGone(C.identity(), Failure.KILLED);
+        a.membership.onGone(B.identity(), Failure.KILLED);
         assertEquals(1, a.count(e, Message.Coordinator.class));
         a.hears(e, new Message.Election("e", round, 6)); // before it has read that
         assertEquals(0, a.count(e, Message.Stale.class));
         a.hears(C, new Message.Election("c", new ViewId(1, C.identity()), 5));
-        Member f = new Member(new Identity("f", 6), "127.0.0.1", 5006);
+        Member f = new Member(Identity.drawn("f", 6), "127.0.0.1", 5006);
         a.hears(f, new Message.Election("f", new ViewId(1, C.identity()), 5));
         assertEquals(1, a.count(f, Message.Stale.class));
     }
@@ -201,7 +201,7 @@ class BullyElectionTest {
         lost(a, C);
         a.passes(ELECTION_TIMEOUT_MS / 2);
         a.in(C, A, B, C);
-        a.membership.onGone(B.identity(), "killed");
+        a.membership.onGone(B.identity(), Failure.KILLED);
         assertEquals(Phase.MEMBER, a.group.phase());
         assertEquals(0, a.count(C, Message.Election.class));
     }

@@ -139,14 +139,6 @@ class CatchUpTest {
         }
     }
 
-    /** Also if no peer has {@code --keep-for} any more: an earlier release cannot fetch such a record. */
-    @Test
-    void aRecordThatBeginsLaterIsNotForPeersOfAnEarlierRelease() {
-        assertFalse(peer.group().journal().holdsFurther());
-        catchUp.onCut(new CutResult(new JournalSnapshot(5, 5, 5, 1, Map.of(), List.of(new ViewMark(VIEW, 1))), 0, 0, null));
-        assertTrue(peer.group().journal().holdsFurther());
-    }
-
     /** The source has dropped what it is asked for. Journals with one view at its beginning are the same up to there. */
     @Test
     void whatTheSourceHasDroppedIsNoReasonToBeginAnew() {
@@ -210,7 +202,7 @@ class CatchUpTest {
     private static Message.FetchedOrigins origins(long seq, int first) {
         Map<Identity, Long> lastOf = new HashMap<>();
         for (int i = first; i < first + 500; i++) {
-            lastOf.put(new Identity("x", i), 1L);
+            lastOf.put(Identity.drawn("x", i), 1L);
         }
         return new Message.FetchedOrigins(VIEW, seq, lastOf);
     }

@@ -17,7 +17,7 @@ import sensornet.wire.Message;
 /** Two groups whose leaders have the same peer ID cannot merge, so exactly one leader has to stop. */
 @FullTier
 class DuplicateLeaderIdTest {
-    private static final Member TWIN = new Member(new Identity("a", 9), "127.0.0.1", 5009);
+    private static final Member TWIN = new Member(Identity.drawn("a", 9), "127.0.0.1", 5009);
 
     @Test
     void onlyOneOfTwoLeadersWithTheSameIdStops() {

@@ -76,7 +76,7 @@ class ElectionLinksTest {
     private static List<Member> fifty() {
         List<Member> members = new ArrayList<>(List.of(A, B));
         for (int i = 3; i <= 50; i++) {
-            members.add(new Member(new Identity(String.format("p%02d", i), i), "127.0.0.1", 5000 + i));
+            members.add(new Member(Identity.drawn(String.format("p%02d", i), i), "127.0.0.1", 5000 + i));
         }
         return members;
     }

@@ -21,10 +21,10 @@ import sensornet.wire.Message;
 /** The state of one peer for tests of single classes. The time and the disk stand still until a test moves them. */
 public final class GroupFixture implements Effects {
     public static final long HEARTBEAT_TIMEOUT_MS = 20_000;
-    public static final Member A = new Member(new Identity("a", 1), "127.0.0.1", 5001);
-    public static final Member B = new Member(new Identity("b", 2), "127.0.0.1", 5002);
-    public static final Member C = new Member(new Identity("c", 3), "127.0.0.1", 5003);
-    static final Member D = new Member(new Identity("d", 4), "127.0.0.1", 5004);
+    public static final Member A = new Member(Identity.drawn("a", 1), "127.0.0.1", 5001);
+    public static final Member B = new Member(Identity.drawn("b", 2), "127.0.0.1", 5002);
+    public static final Member C = new Member(Identity.drawn("c", 3), "127.0.0.1", 5003);
+    static final Member D = new Member(Identity.drawn("d", 4), "127.0.0.1", 5004);
     static final long ELECTION_TIMEOUT_MS = 5_000;
     static final long JOIN_TIMEOUT_MS = 2_000;
     static final Settings.Seed SEED = new Settings.Seed("127.0.0.9", 5009);

@@ -116,13 +116,13 @@ class HeartbeatMonitorTest {
     /** It costs the group a timeout each time. */
     @Test
     void aMemberThatHungIsNotBackAtOnceAndNeitherIsItsHostUnlessOthersLiveThere() {
-        Member far = new Member(new Identity("far", 7), "127.0.0.7", 5007);
-        Member sameHost = new Member(new Identity("other", 8), "127.0.0.7", 5008);
+        Member far = new Member(Identity.drawn("far", 7), "127.0.0.7", 5007);
+        Member sameHost = new Member(Identity.drawn("other", 8), "127.0.0.7", 5008);
         for (boolean acknowledged : new boolean[] {false, true}) {
             assertEquals(acknowledged ? List.of() : List.of(new Message.Wait()), afterHanging(far, sameHost, acknowledged));
-            assertEquals(List.of(new Message.Wait()), afterHanging(far, new Member(new Identity("far", 9), "127.0.0.9", 5009), acknowledged));
+            assertEquals(List.of(new Message.Wait()), afterHanging(far, new Member(Identity.drawn("far", 9), "127.0.0.9", 5009), acknowledged));
         }
-        assertEquals(List.of(), afterHanging(new Member(new Identity("near", 7), B.host(), 5007), GroupFixture.D, false), "B lives there");
+        assertEquals(List.of(), afterHanging(new Member(Identity.drawn("near", 7), B.host(), 5007), GroupFixture.D, false), "B lives there");
     }
 
     /** What a newcomer is told after a member was silent for too long. */

@@ -150,7 +150,7 @@ class MergeTest {
         a.probed(C, ProbeResult.ALIVE);
         assertEquals(Phase.LEADER, a.group.phase());
         offers(a, offer(C, 9, 6, 0));
-        a.membership.onGone(C.identity(), "killed");
+        a.membership.onGone(C.identity(), Failure.KILLED);
         a.probed(C, ProbeResult.ALIVE);
         assertEquals(Phase.LEADER, a.group.phase());
     }
@@ -207,14 +207,14 @@ class MergeTest {
     @Test
     void whoeverElseDiesTheAskedLeaderStillHasItsTime() {
         long epoch = asks();
-        c.membership.onGone(D.identity(), "killed");
+        c.membership.onGone(D.identity(), Failure.KILLED);
         assertEquals(epoch, asks());
     }
 
     @Test
     void aLeaderThatIsInARoundByNowAsksNobody() {
         c.membership.onRequest(beacon(A));
-        c.membership.onGone(B.identity(), "killed");
+        c.membership.onGone(B.identity(), Failure.KILLED);
         c.probed(A, ProbeResult.ALIVE);
         assertEquals(0, c.count(A, Message.AddedToNetwork.class));
     }

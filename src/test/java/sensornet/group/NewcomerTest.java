@@ -146,9 +146,9 @@ class NewcomerTest {
     @Test
     void aLeaderThatDiesIsGivenUpAtOnce() {
         isLevel();
-        a.membership.onGone(B.identity(), "killed");
+        a.membership.onGone(B.identity(), Failure.KILLED);
         assertEquals(Phase.JOINING, a.group.phase());
-        a.membership.onGone(C.identity(), "killed");
+        a.membership.onGone(C.identity(), Failure.KILLED);
         assertEquals(Phase.SEARCHING, a.group.phase());
     }
 

@@ -34,7 +34,7 @@ class NextMembersTest {
     void joinersThatDoNotFitGoOnWaiting() {
         List<Member> joiners = new ArrayList<>();
         for (int i = 0; i < GroupView.MAX_MEMBERS; i++) {
-            joiners.add(new Member(new Identity("j" + i, 1), "127.0.0.1", 6_000 + i));
+            joiners.add(new Member(Identity.drawn("j" + i, 1), "127.0.0.1", 6_000 + i));
         }
         List<Member> invited = next.with(joiners);
         assertEquals(GroupView.MAX_MEMBERS, invited.size());

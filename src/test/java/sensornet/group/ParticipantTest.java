@@ -50,9 +50,9 @@ class ParticipantTest {
     @Test
     void aCoordinatorDoesNotWaitForTheProbeOfALeaderThatIsKnownToBeDead() {
         ViewId round = coordinates(B);
-        a.membership.onGone(D.identity(), "killed");
+        a.membership.onGone(D.identity(), Failure.KILLED);
         assertEquals(Phase.MEMBER, a.group.phase(), "the death of another peer says nothing of the leader");
-        a.membership.onGone(C.identity(), "killed");
+        a.membership.onGone(C.identity(), Failure.KILLED);
         assertEquals(round, a.group.promised());
     }
 
@@ -215,9 +215,9 @@ class ParticipantTest {
     @Test
     void aLostCoordinatorEndsItsRoundAtOnce() {
         coordinates(C);
-        a.membership.onGone(B.identity(), "killed");
+        a.membership.onGone(B.identity(), Failure.KILLED);
         assertEquals(Phase.FOLLOWING, a.group.phase());
-        a.membership.onGone(C.identity(), "killed");
+        a.membership.onGone(C.identity(), Failure.KILLED);
         assertEquals(Phase.COORDINATING, a.group.phase(), "nobody higher is left");
     }
 
@@ -237,7 +237,7 @@ class ParticipantTest {
             a.diskIsDone();
             List<Member> members = new ArrayList<>(List.of(A, C));
             while (members.size() < GroupView.MAX_MEMBERS + more) {
-                members.add(new Member(new Identity("m" + members.size(), 1), "127.0.0.1", 6_000 + members.size()));
+                members.add(new Member(Identity.drawn("m" + members.size(), 1), "127.0.0.1", 6_000 + members.size()));
             }
             a.hears(C, new Message.ViewChange(new View(round, members, true), a.group.journal().last() + 1, a.group.journal().tag(), List.of()));
             assertEquals(more == 0 ? Phase.MEMBER : Phase.FOLLOWING, a.group.phase());

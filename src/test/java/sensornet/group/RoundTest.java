@@ -24,7 +24,7 @@ class RoundTest {
     private final Standing standing = a.group.journal().standing();
 
     private ViewId round() {
-        a.membership.onGone(B.identity(), "killed");
+        a.membership.onGone(B.identity(), Failure.KILLED);
         return a.group.promised();
     }
 
@@ -85,7 +85,7 @@ class RoundTest {
         ViewId round = round();
         a.diskIsDone();
         a.hears(C, PeerFixture.promise(round, standing, History.FULL));
-        a.membership.onGone(D.identity(), "killed");
+        a.membership.onGone(D.identity(), Failure.KILLED);
         assertEquals(List.of(A, C), a.group.view().members());
     }
 
@@ -120,7 +120,7 @@ class RoundTest {
         a.cutIsDone();
         assertEquals(List.of(4L), a.sent(C, Message.Fetch.class).stream().map(Message.Fetch::from).toList());
         assertEquals(0, a.count(D, Message.Level.class));
-        a.membership.onGone(C.identity(), "killed");
+        a.membership.onGone(C.identity(), Failure.KILLED);
         assertEquals(List.of(A, D), a.group.view().members());
     }
 
@@ -158,7 +158,7 @@ class RoundTest {
     @Test
     void ifNobodyElseIsLeftItIsThisPeerThatWasLeftOut() {
         ViewId round = round();
-        a.membership.onGone(D.identity(), "killed");
+        a.membership.onGone(D.identity(), Failure.KILLED);
         a.diskIsDone();
         refused(round, RefuseReason.NOT_MEMBER);
         assertEquals(Phase.SEARCHING, a.group.phase());
@@ -244,7 +244,7 @@ class RoundTest {
     @Test
     void aJoinerThatDiesIsNotWaitedFor() {
         PeerFixture leader = leaderThatWaitsForAJoiner();
-        leader.membership.onGone(C.identity(), "killed");
+        leader.membership.onGone(C.identity(), Failure.KILLED);
         assertEquals(List.of(A, B), leader.group.view().members());
         assertEquals(Phase.LEADER, leader.group.phase());
     }

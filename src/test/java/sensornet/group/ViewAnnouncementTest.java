@@ -21,7 +21,7 @@ class ViewAnnouncementTest {
 
     @BeforeEach
     void aViewIsMade() {
-        a.membership.onGone(D.identity(), "killed");
+        a.membership.onGone(D.identity(), Failure.KILLED);
         round = a.group.promised();
         a.diskIsDone();
         a.hears(B, PeerFixture.promise(round, standing, History.FULL));
@@ -58,7 +58,7 @@ class ViewAnnouncementTest {
     /** It slept through this round and the next one, and was told of the end of the first one only (F27). */
     @Test
     void whoIsStillInAnEarlierRoundIsToldOfTheViewInForce() {
-        a.membership.onGone(C.identity(), "killed");
+        a.membership.onGone(C.identity(), Failure.KILLED);
         a.diskIsDone();
         a.hears(B, PeerFixture.promise(a.group.promised(), a.group.journal().standing(), History.FULL));
         a.outside.forget();

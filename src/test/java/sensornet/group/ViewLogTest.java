@@ -26,7 +26,7 @@ class ViewLogTest {
         }
 
         @Override
-        public void onFailed(Identity peer, String reason) {
+        public void onFailed(Identity peer, Failure failure) {
             failed.add(peer);
         }
     }));
@@ -65,7 +65,7 @@ class ViewLogTest {
     @Test
     void whoHasMovedHasNotFailed() {
         installed(null, List.of(), A, B);
-        Member moved = new Member(new Identity("a", 9), "127.0.0.9", 5001);
+        Member moved = new Member(Identity.drawn("a", 9), "127.0.0.9", 5001);
         log.moved(A.identity(), moved);
         assertEquals(List.of("Updated group view: view_id=2 leader=b members=[b, a]"), installed(null, List.of(), B, moved));
     }
@@ -102,7 +102,7 @@ class ViewLogTest {
     void whoLeavesHasNotFailedForAMemberThatSeesItsProcessEnd() {
         PeerFixture b = new PeerFixture(B).in(A, A, B, C);
         lines.clear();
-        b.membership.onGone(C.identity(), "killed");
+        b.membership.onGone(C.identity(), Failure.KILLED);
         View next = new View(b.next(A), List.of(A, B), true);
         b.group.promise(next.id());
         b.group.install(next, 1, List.of("c"));
@@ -132,7 +132,7 @@ class ViewLogTest {
     void aFailureIsToldBeforeTheNextViewIsThere() {
         PeerFixture a = new PeerFixture(A).in(A, A, B, C);
         lines.clear();
-        a.membership.onGone(B.identity(), "killed");
+        a.membership.onGone(B.identity(), Failure.KILLED);
         assertEquals(List.of("Peer b failed"), lines.all());
     }
 }

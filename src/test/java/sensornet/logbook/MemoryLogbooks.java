@@ -2,13 +2,11 @@ package sensornet.logbook;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
@@ -19,8 +17,6 @@ import java.util.function.Predicate;
  * in {@link #settle}: a test that kills a host before that loses what only this host knew.
  */
 public final class MemoryLogbooks {
-    /** From the next view on, these hosts count as release 0.4.0. */
-    public final Set<String> noDeputies = new HashSet<>();
     /** Gets an append's edits and the number written so far, before and after each event. It may throw, to simulate a power failure. */
     public ObjIntConsumer<List<Edit>> onProgress = (edits, written) -> { };
     private final LongSupplier wallClock;
@@ -38,13 +34,11 @@ public final class MemoryLogbooks {
 
     /** These hosts are one recording view from now on, the watcher first. Two calls with different hosts make a partition. */
     public void view(String... ids) {
-        view(List.of(ids), List.of(ids), true);
+        view(List.of(ids), true);
     }
 
-    public synchronized void view(List<String> keepers, List<String> members, boolean recording) {
-        keepers.forEach(id -> host(id).setRoster(new Roster(id, keepers, members, recording, false,
-                members.stream().filter(member -> !keepers.contains(member)).toList(),
-                keepers.stream().filter(keeper -> !noDeputies.contains(keeper)).toList())));
+    public synchronized void view(List<String> members, boolean recording) {
+        members.forEach(id -> host(id).setRoster(new Roster(id, members, recording, false)));
     }
 
     /** Ends that process, and returns its next start, which has no view and no listeners. The others' view stays as it is. */
@@ -107,7 +101,7 @@ public final class MemoryLogbooks {
         }
 
         private List<Host> reached() {
-            return roster.keepers().stream().map(hosts::get).filter(other -> other.roster.keepers().equals(roster.keepers())).toList();
+            return roster.members().stream().map(hosts::get).filter(other -> other.roster.members().equals(roster.members())).toList();
         }
 
         private void pull() {
@@ -115,14 +109,13 @@ public final class MemoryLogbooks {
                 List.copyOf(other.events.subList(pulled.getOrDefault(other, 0), other.events.size())).forEach(this::take);
                 pulled.put(other, other.events.size());
             }
-            if (!roster.caughtUp() && !roster.keepers().isEmpty()) {
-                setRoster(new Roster(roster.self(), roster.keepers(), roster.members(), roster.recording(), true, roster.older(),
-                        roster.deputies()));
+            if (!roster.caughtUp() && !roster.members().isEmpty()) {
+                setRoster(new Roster(roster.self(), roster.members(), roster.recording(), true));
             }
         }
 
         private void confirm() {
-            if (!roster.keepers().isEmpty() && reached().size() == roster.keepers().size()) {
+            if (!roster.members().isEmpty() && reached().size() == roster.members().size()) {
                 waiting.forEach(done -> calls.add(() -> done.accept(Outcome.CONFIRMED)));
                 waiting.clear();
             }

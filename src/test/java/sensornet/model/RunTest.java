@@ -26,23 +26,13 @@ class RunTest {
     }
 
     @Test
-    void furtherQuantitiesAreLeftOutForPeersThatCannotReadThem() {
-        Run mixed = new Run(A, 5, 3, ("DATA|s1|TIME|1|2|3|co2_ppm=4|lux=5;DATA|s2|TIME|1||;DATA|s3|TIME||||co2_ppm=-6")
-                .replace("TIME", "2026-01-01T00:00:00Z").getBytes(StandardCharsets.US_ASCII));
-        assertEquals(2, mixed.withFurther());
-        assertEquals("5+3:DATA|s1|TIME|1|2|3;DATA|s2|TIME|1||;DATA|s3|TIME|||",
-                text(mixed.withoutFurther()).replace("2026-01-01T00:00:00Z", "TIME"));
-        assertEquals(0, mixed.withoutFurther().withFurther());
-    }
-
-    @Test
     void anIncarnationSaysWhatItsProcessCanRead() {
-        assertTrue(Identity.drawn("a", 0).readsFurther());
-        assertTrue(Identity.drawn("a", -1).readsFurther());
+        assertFalse(Identity.drawn("a", 0).isOutdated());
+        assertFalse(Identity.drawn("a", -1).isOutdated());
         assertEquals("a/5e450a123456789a", Identity.drawn("a", 0xdef123456789aL).toString());
-        assertTrue(new Identity("a", 0x5e4503L << 40).readsFurther(), "a later release");
-        assertFalse(new Identity("a", 0x5e4501L << 40).readsFurther());
-        assertFalse(new Identity("a", 0x123456789abcdef0L).readsFurther(), "the release before");
+        assertFalse(new Identity("a", 0x5e450bL << 40).isOutdated(), "a later release");
+        assertTrue(new Identity("a", 0x5e4509L << 40).isOutdated(), "release 0.13.0");
+        assertTrue(new Identity("a", 0x123456789abcdef0L).isOutdated(), "release 0.1.0");
     }
 
     @Test

@@ -15,7 +15,7 @@ import sensornet.wire.Codec;
 import sensornet.wire.Message;
 
 class BatchTest {
-    private static final Identity PEER = new Identity("a", 1);
+    private static final Identity PEER = Identity.drawn("a", 1);
 
     private final Counters counters = new Counters();
     private final Batch batch = new Batch(counters);

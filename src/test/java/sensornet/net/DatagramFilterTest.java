@@ -17,7 +17,7 @@ import sensornet.wire.Codec;
 import sensornet.wire.Message;
 
 class DatagramFilterTest {
-    private static final Member SELF = new Member(new Identity("me", 1), "192.168.1.5", 7000);
+    private static final Member SELF = new Member(Identity.drawn("me", 1), "192.168.1.5", 7000);
     private final Counters counters = new Counters();
     private final DatagramFilter filter = new DatagramFilter("sensors", SELF, counters,
             new RateLimitedLog(LoggerFactory.getLogger("filter")));
@@ -28,7 +28,7 @@ class DatagramFilterTest {
     }
 
     private static Message.NewPeerRequest from(String host, int port) {
-        return request(Message.VERSION, "sensors", new Member(new Identity("x", 2), host, port), 1);
+        return request(Message.VERSION, "sensors", new Member(Identity.drawn("x", 2), host, port), 1);
     }
 
     private Message accept(Message message, String source) throws Exception {
@@ -52,7 +52,7 @@ class DatagramFilterTest {
 
     @Test
     void ownForeignAndRubbishAreIgnoredEachUnderItsName() throws Exception {
-        Member other = new Member(new Identity("x", 2), "192.168.1.9", 80);
+        Member other = new Member(Identity.drawn("x", 2), "192.168.1.9", 80);
         assertNull(accept(request(Message.VERSION, "sensors", SELF, 1), "192.168.1.5"));
         assertNull(accept(request(Message.VERSION, "cellar", other, 1), "192.168.1.9"));
         assertNull(accept(request(99, "sensors", other, 1), "192.168.1.9"));
@@ -100,6 +100,6 @@ class DatagramFilterTest {
     }
 
     private static Message.NewPeerRequest stranger(int incarnation, String host) {
-        return request(Message.VERSION, "sensors", new Member(new Identity("x", 100 + incarnation), host, 80), 1);
+        return request(Message.VERSION, "sensors", new Member(Identity.drawn("x", 100 + incarnation), host, 80), 1);
     }
 }

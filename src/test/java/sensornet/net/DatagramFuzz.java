@@ -14,7 +14,7 @@ import sensornet.wire.Message;
 
 /** Fuzz target: a datagram from a stranger. What is taken is a question or a request of this group and this version. */
 public final class DatagramFuzz {
-    private static final Member SELF = new Member(new Identity("me", 1), "127.0.0.1", 7000);
+    private static final Member SELF = new Member(Identity.drawn("me", 1), "127.0.0.1", 7000);
     private static final InetSocketAddress SOURCE = source();
     private static final long SECOND = 2_000_000_000L;
     private static final DatagramFilter FILTER = new DatagramFilter("sensors", SELF, new Counters(),

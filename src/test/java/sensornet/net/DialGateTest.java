@@ -21,7 +21,7 @@ class DialGateTest {
     private int dials;
 
     private DialResult dial(String id, DialResult result) {
-        return gate.dial(DOOR, new Identity(id, 1), () -> {
+        return gate.dial(DOOR, Identity.drawn(id, 1), () -> {
             dials++;
             return result;
         });
@@ -32,7 +32,7 @@ class DialGateTest {
     }
 
     private static DialResult other(String id) {
-        return new DialResult.OtherPeer(new Member(new Identity(id, 1), "127.0.0.1", 80));
+        return new DialResult.OtherPeer(new Member(Identity.drawn(id, 1), "127.0.0.1", 80));
     }
 
     @Test
@@ -46,7 +46,7 @@ class DialGateTest {
 
     @Test
     void oneDialAtATimeGoesToAnAddress() {
-        DialResult outer = gate.dial(DOOR, new Identity("a", 1), () -> dial("b", new DialResult.ConnectionRefused()));
+        DialResult outer = gate.dial(DOOR, Identity.drawn("a", 1), () -> dial("b", new DialResult.ConnectionRefused()));
         assertInstanceOf(DialResult.NotNow.class, outer);
         assertEquals(0, dials);
     }
@@ -95,7 +95,7 @@ class DialGateTest {
             });
             for (int round = 0; round < 30; round++) {
                 for (int i = 0; i < 30; i++) {
-                    a.send(new Member(new Identity("x" + i, 1), "127.0.0.1", third.getLocalPort()), Loopback.number(1));
+                    a.send(new Member(Identity.drawn("x" + i, 1), "127.0.0.1", third.getLocalPort()), Loopback.number(1));
                 }
                 Threads.sleep(100);
             }

@@ -36,7 +36,7 @@ class DiscoveryTest {
     }
 
     private static Member member(String id) {
-        return new Member(new Identity(id, 1), "127.0.0.1", 1);
+        return new Member(Identity.drawn(id, 1), "127.0.0.1", 1);
     }
 
     private Discovery start(String id, String group, Recorder events) throws Exception {

@@ -10,7 +10,6 @@ import sensornet.base.Counters;
 import sensornet.base.Fuse;
 import sensornet.model.Identity;
 import sensornet.model.Member;
-import sensornet.model.WireVersion;
 
 /**
  * A link that was idle says that nothing more comes; the receiver answers with the end of its side, the link's watch
@@ -23,8 +22,8 @@ class LinkHangUpTest {
             Loopback.Peer b = loopback.start("b");
             Recorder seen = new Recorder();
             Counters counters = new Counters();
-            Member self = new Member(new Identity("a", 1), "127.0.0.1", 9);
-            Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, new Answered(), () -> WireVersion.FIRST), seen,
+            Member self = new Member(Identity.drawn("a", 1), "127.0.0.1", 9);
+            Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, new Answered()), seen,
                     SendSpace.ofHeap(), 100);
             try {
                 for (int i = 1; i <= 2; i++) {

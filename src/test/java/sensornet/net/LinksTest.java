@@ -32,7 +32,6 @@ import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.Run;
 import sensornet.model.ViewId;
-import sensornet.model.WireVersion;
 import sensornet.wire.Codec;
 import sensornet.wire.Message;
 
@@ -196,7 +195,7 @@ class LinksTest {
     @Test
     void aPeerThatWasNeverThereIsKilledAndMayBeDialledAgain() throws Exception {
         Loopback.Peer a = loopback.start("a");
-        Member nobody = new Member(new Identity("n", 1), "127.0.0.1", FreePorts.next());
+        Member nobody = new Member(Identity.drawn("n", 1), "127.0.0.1", FreePorts.next());
         String killed = "killed:" + nobody.identity();
         a.send(nobody, Loopback.number(1));
         a.seen().await(killed);
@@ -352,7 +351,7 @@ class LinksTest {
         open.add(silent);
         Message big = SendQueueTest.request(50_000);
         for (int name = 0; name < 32; name++) {
-            Member nobody = new Member(new Identity("n" + name, 1), "127.0.0.1", silent.getLocalPort());
+            Member nobody = new Member(Identity.drawn("n" + name, 1), "127.0.0.1", silent.getLocalPort());
             for (int i = 0; i < 80; i++) {
                 a.send(nobody, big);
                 assertTrue(a.network().queuedBytes(nobody.identity()) <= Backlog.FIRST_BYTES);
@@ -366,8 +365,8 @@ class LinksTest {
     void whoIsFurthestBehindIsDroppedWhenAllQueuesTogetherAreTooLarge() throws Exception {
         Counters counters = new Counters();
         Recorder seen = new Recorder();
-        Member self = new Member(new Identity("a", 1), "127.0.0.1", 9);
-        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, loopback.transport("a"), () -> WireVersion.FIRST), seen,
+        Member self = new Member(Identity.drawn("a", 1), "127.0.0.1", 9);
+        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, loopback.transport("a")), seen,
                 new SendSpace(4 << 20), 30_000);
         open.add(() -> links.close(0));
         CountDownLatch goOn = new CountDownLatch(1);
@@ -459,11 +458,11 @@ class LinksTest {
     void probeTellsAliveKilledAndSilent() throws Exception {
         Loopback.Peer a = loopback.start("a");
         Loopback.Peer b = loopback.start("b");
-        Member dead = new Member(new Identity("dead", 1), "127.0.0.1", FreePorts.next());
+        Member dead = new Member(Identity.drawn("dead", 1), "127.0.0.1", FreePorts.next());
         ServerSocket stopped = new ServerSocket(0, 5, Loopback.HOST); // the system accepts for it, it never answers
         open.add(stopped);
-        Member mute = new Member(new Identity("mute", 1), "127.0.0.1", stopped.getLocalPort());
-        Member previous = new Member(new Identity("b", 999), "127.0.0.1", b.self().port());
+        Member mute = new Member(Identity.drawn("mute", 1), "127.0.0.1", stopped.getLocalPort());
+        Member previous = new Member(Identity.drawn("b", 999), "127.0.0.1", b.self().port());
         List.of(b.self(), dead, mute, previous).forEach(a.network()::probe);
         a.seen().await("probe:" + b.self().identity() + ":ALIVE");
         a.seen().await("probe:dead/1:KILLED");
@@ -477,8 +476,8 @@ class LinksTest {
         Loopback.Peer b = loopback.start("b");
         Recorder seen = new Recorder();
         Counters counters = new Counters();
-        Member self = new Member(new Identity("a", 1), "127.0.0.1", 9);
-        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, loopback.transport("a"), () -> WireVersion.FIRST), seen,
+        Member self = new Member(Identity.drawn("a", 1), "127.0.0.1", 9);
+        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, loopback.transport("a")), seen,
                 SendSpace.ofHeap(), 500);
         open.add(() -> links.close(0));
         links.send(b.self(), Loopback.number(1));
@@ -509,8 +508,8 @@ class LinksTest {
     }
 
     private Links links(Recorder seen, Counters counters, Transport transport, long idleMs) {
-        Member self = new Member(new Identity("a", 1), "127.0.0.1", 9);
-        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, transport, () -> WireVersion.FIRST), seen, SendSpace.ofHeap(), idleMs);
+        Member self = new Member(Identity.drawn("a", 1), "127.0.0.1", 9);
+        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, transport), seen, SendSpace.ofHeap(), idleMs);
         open.add(() -> links.close(0));
         return links;
     }
@@ -525,12 +524,12 @@ class LinksTest {
         ServerSocket silent = new ServerSocket(0, 5, Loopback.HOST);
         open.add(silent);
         for (int name = 0; counters.get("link_limit") == 0; name++) {
-            links.standBy(new Member(new Identity("n" + name, 1), "127.0.0.1", silent.getLocalPort()));
+            links.standBy(new Member(Identity.drawn("n" + name, 1), "127.0.0.1", silent.getLocalPort()));
         }
         links.send(b.self(), Loopback.number(1));
         assertEquals(2, counters.get("link_limit"), "there is no room for it");
         for (int name = 0; name < 1_100; name++) {
-            links.send(new Member(new Identity("m" + name, 1), "127.0.0.1", silent.getLocalPort()), Loopback.number(1));
+            links.send(new Member(Identity.drawn("m" + name, 1), "127.0.0.1", silent.getLocalPort()), Loopback.number(1));
         }
         Until.until(() -> links.size() == 0, "there is room again");
         links.send(b.self(), Loopback.number(2));
@@ -543,13 +542,13 @@ class LinksTest {
     void aLinkForWhichThereIsNoThreadTakesNoRoom() {
         SendSpace space = new SendSpace(1 << 20);
         Counters counters = new Counters();
-        Member self = new Member(new Identity("a", 1), "127.0.0.1", 9);
-        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, loopback.transport("a"), () -> WireVersion.FIRST), new Recorder(), space,
+        Member self = new Member(Identity.drawn("a", 1), "127.0.0.1", 9);
+        Links links = new Links(new Dialer(Loopback.HOST, self, "sensors", counters, loopback.transport("a")), new Recorder(), space,
                 30_000, thread -> {
                     throw new OutOfMemoryError("unable to create native thread (thrown by the test)");
                 });
         for (int i = 0; i < 100; i++) {
-            links.send(new Member(new Identity("b", 1), "127.0.0.1", 9), SendQueueTest.request(50_000));
+            links.send(new Member(Identity.drawn("b", 1), "127.0.0.1", 9), SendQueueTest.request(50_000));
         }
         assertEquals(100, counters.get("link_no_thread"));
         assertEquals(0, space.used());

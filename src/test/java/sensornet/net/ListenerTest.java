@@ -22,7 +22,6 @@ import sensornet.Needs;
 import sensornet.base.Counters;
 import sensornet.model.Identity;
 import sensornet.model.Member;
-import sensornet.model.WireVersion;
 import sensornet.wire.Message;
 
 class ListenerTest {
@@ -30,7 +29,6 @@ class ListenerTest {
     private final Recorder seen = new Recorder();
     private final List<AutoCloseable> open = new ArrayList<>();
     private volatile boolean healthy = true;
-    private volatile boolean holdsFurther;
 
     @AfterEach
     void close() throws Exception {
@@ -42,7 +40,7 @@ class ListenerTest {
     private Listener listener(Listener.Limits limits) throws Exception {
         Listener listener = new Listener(Loopback.HOST, 0, "sensors", limits, counters, new PlainTransport());
         open.add(listener);
-        listener.start(new Member(new Identity("me", 1), "127.0.0.1", listener.port()), seen, () -> healthy, () -> holdsFurther ? WireVersion.FURTHER : WireVersion.FIRST);
+        listener.start(new Member(Identity.drawn("me", 1), "127.0.0.1", listener.port()), seen, () -> healthy);
         return listener;
     }
 
@@ -111,18 +109,23 @@ class ListenerTest {
     }
 
     @Test
-    void aPeerThatCannotReadTheRecordIsRefusedWithTheReason() throws Exception {
+    void hostOfAnOldReleaseIsRefusedAndReportedUntilItIsUpgraded() throws Exception {
         Listener listener = listener();
-        Member old = RawClient.hello("a", 1).from();
-        Member present = new Member(Identity.drawn("b", 1), "127.0.0.1", 9);
-        welcomes(listener, new Message.Hello(Message.VERSION, "sensors", old));
-        holdsFurther = true;
+        Member old = new Member(new Identity("a", 0x5e4509L << 40), "127.0.0.1", 9);
+        RawClient stranger = client(listener);
+        stranger.say(new Message.Hello(Message.VERSION, "cellar", old));
+        assertInstanceOf(Message.Refused.class, stranger.hear());
+        assertEquals(List.of(), listener.outdated.recent(), "a host of another group is not ours to upgrade");
+
         RawClient refused = client(listener);
         refused.say(new Message.Hello(Message.VERSION, "sensors", old));
-        String reason = assertInstanceOf(Message.Refused.class, refused.hear()).reason();
-        assertTrue(reason.contains("your release cannot read"), reason);
-        welcomes(listener, new Message.Hello(Message.VERSION, "sensors", present));
-        welcomes(listener, new Message.Hello(Message.WITH_FURTHER, "sensors", present));
+        assertEquals(new Message.Refused("a release before 0.14.0 cannot be in one group with me: upgrade a"), refused.hear());
+        assertEquals(List.of("a"), listener.outdated.recent());
+
+        Member upgraded = new Member(Identity.drawn("a", 1), "127.0.0.1", 9);
+        welcomes(listener, new Message.Hello(Message.VERSION, "sensors", upgraded));
+        welcomes(listener, new Message.Hello(Message.WITH_FURTHER, "sensors", upgraded));
+        assertEquals(List.of(), listener.outdated.recent());
     }
 
     private void welcomes(Listener listener, Message.Hello hello) throws Exception {
@@ -328,8 +331,7 @@ class ListenerTest {
         Set<Thread> asking = ConcurrentHashMap.newKeySet();
         Listener listener = new Listener(Loopback.HOST, 0, "sensors", new Listener.Limits(8, 2, 60_000), counters, new PlainTransport());
         open.add(listener);
-        listener.start(new Member(new Identity("me", 1), "127.0.0.1", listener.port()), seen, () -> !asking.add(Thread.currentThread()) && healthy,
-                () -> WireVersion.FIRST);
+        listener.start(new Member(Identity.drawn("me", 1), "127.0.0.1", listener.port()), seen, () -> !asking.add(Thread.currentThread()) && healthy);
         healthy = false;
         for (int i = 1; i <= 10; i++) {
             client(listener).say(RawClient.hello("a" + i, 1));

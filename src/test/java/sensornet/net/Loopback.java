@@ -60,10 +60,10 @@ final class Loopback implements AutoCloseable {
     Peer start(String id, long incarnation, int port, String group) throws Exception {
         Counters counters = new Counters();
         Network network = new Network(new NetSettings(HOST, port, null, 0, group, 1_000,
-                ca == null ? null : ca.tls(id)), new Identity(id, incarnation), counters);
+                ca == null ? null : ca.tls(id)), Identity.drawn(id, incarnation), counters);
         Peer peer = new Peer(network, new Recorder(), counters);
         peers.add(peer);
-        network.start(peer.seen, () -> true, () -> false);
+        network.start(peer.seen, () -> true);
         return peer;
     }
 

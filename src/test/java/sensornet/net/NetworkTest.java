@@ -22,7 +22,7 @@ class NetworkTest {
 
     private Network make(String id, int port, int broadcastPort) throws Exception {
         Network network = new Network(new NetSettings(Loopback.HOST, port, Loopback.BROADCAST, broadcastPort, "sensors",
-                1_000, null), new Identity(id, 1), new Counters());
+                1_000, null), Identity.drawn(id, 1), new Counters());
         open.add(network);
         return network;
     }
@@ -34,8 +34,8 @@ class NetworkTest {
         Network b = make("b", 0, udp);
         Recorder atA = new Recorder();
         Recorder atB = new Recorder();
-        a.start(atA, () -> true, () -> false);
-        b.start(atB, () -> true, () -> false);
+        a.start(atA, () -> true);
+        b.start(atB, () -> true);
         a.broadcast(DatagramFilterTest.request(Message.VERSION, "sensors", a.self(), 1));
         atB.await("datagram:a:1");
         b.send(a.self(), Loopback.number(1));

@@ -21,7 +21,7 @@ final class RawClient implements AutoCloseable {
     }
 
     static Message.Hello hello(String id, long incarnation) {
-        return new Message.Hello(Message.VERSION, "sensors", new Member(new Identity(id, incarnation), "127.0.0.1", 9));
+        return new Message.Hello(Message.VERSION, "sensors", new Member(Identity.drawn(id, incarnation), "127.0.0.1", 9));
     }
 
     void say(Message message) throws IOException {

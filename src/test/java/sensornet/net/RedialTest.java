@@ -8,7 +8,6 @@ import sensornet.FreePorts;
 import sensornet.base.Counters;
 import sensornet.model.Identity;
 import sensornet.model.Member;
-import sensornet.model.WireVersion;
 
 /** Two signs prove that a peer was killed: see "Failure detection" in docs/protocol.md. */
 class RedialTest {
@@ -16,9 +15,9 @@ class RedialTest {
 
     /** Nobody listens where the other peer was. */
     RedialTest() throws Exception {
-        Member peer = new Member(new Identity("b", 1), "127.0.0.1", FreePorts.next());
-        Member self = new Member(new Identity("a", 1), "127.0.0.1", 9);
-        redial = new Redial(new Dialer(Loopback.HOST, self, "sensors", new Counters(), new PlainTransport(), () -> WireVersion.FIRST), peer);
+        Member peer = new Member(Identity.drawn("b", 1), "127.0.0.1", FreePorts.next());
+        Member self = new Member(Identity.drawn("a", 1), "127.0.0.1", 9);
+        redial = new Redial(new Dialer(Loopback.HOST, self, "sensors", new Counters(), new PlainTransport()), peer);
     }
 
     private Redial.Attempt attempt() throws Exception {

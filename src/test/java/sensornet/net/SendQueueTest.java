@@ -65,7 +65,7 @@ class SendQueueTest {
         int more = bytes + 1 - count * (payload.length() + 1);
         String first = payload.replace("|1||", "|" + "1".repeat(1 + more / 2) + "|" + "1".repeat(more - more / 2) + "|");
         byte[] text = (first + (";" + payload).repeat(count - 1)).getBytes(java.nio.charset.StandardCharsets.US_ASCII);
-        return new Message.SequencerRequest(new ViewId(1, new Identity("a", 1)),
-                new Run(new Identity("a", 1), 1, count, text));
+        return new Message.SequencerRequest(new ViewId(1, Identity.drawn("a", 1)),
+                new Run(Identity.drawn("a", 1), 1, count, text), false);
     }
 }

@@ -16,7 +16,7 @@ import sensornet.base.Threads;
 import sensornet.model.Identity;
 
 class SendersTest {
-    private static final Identity A = new Identity("a", 1);
+    private static final Identity A = Identity.drawn("a", 1);
     private final Senders senders = new Senders();
     private final List<String> seen = java.util.Collections.synchronizedList(new ArrayList<>());
 
@@ -67,7 +67,7 @@ class SendersTest {
             assertSame(slot, senders.enter(A));
         }
         assertNull(senders.enter(A));
-        assertNotNull(senders.enter(new Identity("a", 2)), "another incarnation is somebody else");
+        assertNotNull(senders.enter(Identity.drawn("a", 2)), "another incarnation is somebody else");
         for (int i = 0; i < Senders.MAX_PER_SENDER; i++) {
             senders.leave(A);
         }

@@ -20,7 +20,6 @@ import sensornet.FullTier;
 import sensornet.base.Counters;
 import sensornet.model.Identity;
 import sensornet.model.Member;
-import sensornet.model.WireVersion;
 import sensornet.tls.TestCa;
 import sensornet.tls.Tls;
 import sensornet.wire.Codec;
@@ -48,7 +47,7 @@ class TlsBatchesTest {
     void connect() throws Exception {
         seen.onBatch = batch -> batches.add(batch.size());
         listener = new Listener(Loopback.HOST, 0, "sensors", new Listener.Limits(8, 8, 60_000), new Counters(), new TlsTransport(CA.tls("me")));
-        listener.start(new Member(new Identity("me", 1), "127.0.0.1", listener.port()), seen, () -> true, () -> WireVersion.FIRST);
+        listener.start(new Member(Identity.drawn("me", 1), "127.0.0.1", listener.port()), seen, () -> true);
         socket = new Socket(Loopback.HOST, listener.port());
         socket.setSoTimeout(60_000);
         Sockets.tune(socket);

@@ -43,12 +43,10 @@ import sensornet.base.Counters;
 import sensornet.base.Threads;
 import sensornet.model.Identity;
 import sensornet.model.Member;
-import sensornet.model.WireVersion;
 import sensornet.tls.Impostor;
 import sensornet.tls.TestCa;
 import sensornet.tls.Tls;
 import sensornet.wire.Codec;
-import sensornet.wire.Message;
 
 /** Who is kept out, and at what price. That members are let in and links work through TLS is {@link TlsLinksTest}'s. */
 class TlsTest {
@@ -71,7 +69,7 @@ class TlsTest {
     private Listener listener(String id, Listener.Limits limits, Transport transport) throws Exception {
         Listener listener = new Listener(Loopback.HOST, 0, "sensors", limits, counters, transport);
         open.add(listener);
-        listener.start(new Member(new Identity(id, 1), "127.0.0.1", listener.port()), seen, () -> true, () -> WireVersion.FIRST);
+        listener.start(new Member(Identity.drawn(id, 1), "127.0.0.1", listener.port()), seen, () -> true);
         return listener;
     }
 
@@ -87,7 +85,7 @@ class TlsTest {
     }
 
     private static Dialer dialer(String id, Counters counters, Transport transport) {
-        return new Dialer(Loopback.HOST, new Member(new Identity(id, 1), "127.0.0.1", 9), "sensors", counters, transport, () -> WireVersion.FIRST);
+        return new Dialer(Loopback.HOST, new Member(Identity.drawn(id, 1), "127.0.0.1", 9), "sensors", counters, transport);
     }
 
     private DialResult dial(Dialer dialer, int port, Identity expected) {
@@ -104,7 +102,7 @@ class TlsTest {
 
     private void stillServes(Listener listener) {
         assertInstanceOf(DialResult.Up.class, dial(dialer("good", new Counters(), new TlsTransport(CA.tls("good"))),
-                listener.port(), new Identity("me", 1)));
+                listener.port(), Identity.drawn("me", 1)));
     }
 
     /** Everything that a client hears after it has said HELLO, whatever it thinks of the server. */
@@ -249,7 +247,7 @@ class TlsTest {
         // An answer with another id proves that the expected one is gone: so it must be proven itself.
         Listener liar = listener("me", LIMITS, mallory);
         Counters ours = new Counters();
-        result = dial(dialer("a", ours, new TlsTransport(CA.tls("a"))), liar.port(), new Identity("b", 7));
+        result = dial(dialer("a", ours, new TlsTransport(CA.tls("a"))), liar.port(), Identity.drawn("b", 7));
         assertInstanceOf(DialResult.NoAnswer.class, result);
         assertEquals(1, ours.get("tls_wrong_name"));
     }

@@ -17,7 +17,6 @@ import sensornet.journal.StoreEvents.KeptResult;
 import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
-import sensornet.model.Member;
 import sensornet.model.Run;
 import sensornet.wire.Message;
 
@@ -34,25 +33,6 @@ class OutboxTest {
         assertEquals(1, member.sent(Message.SequencerRequest.class).size());
         member.install(C, B, C);
         assertEquals(List.of(false, false), member.sent(Message.SequencerRequest.class).stream().map(Message.SequencerRequest::afterGap).toList());
-    }
-
-    @Test
-    void furtherQuantitiesAreSentWhenEveryMemberReadsThemAndNoEarlierOneMayComeBack() {
-        Member present = new Member(Identity.drawn("a", 1), A.host(), A.port());
-        outbox.add("DATA|s|2026-01-01T00:00:00Z|1|||co2_ppm=4".getBytes(StandardCharsets.US_ASCII), 1);
-        member.install(A, A, B);
-        member.install(present, present, B);
-        member.install(present, present, B, C);
-        member.install(present, present, B);
-        assertEquals(List.of(0, 1, 0, 0), further());
-        member.pass(60_000);
-        outbox.repeat();
-        outbox.pump();
-        assertEquals(List.of(0, 1, 0, 0, 1), further());
-    }
-
-    private List<Integer> further() {
-        return member.sent(Message.SequencerRequest.class).stream().map(m -> m.run().withFurther()).toList();
     }
 
     @Test
@@ -152,26 +132,23 @@ class OutboxTest {
     /** Somebody removed the kept file, or it was damaged. Else this peer's sensors would wait until it is started again. */
     @Test
     void ownReadingsGoOnThoughWhatWasCutIsLost() {
-        Member leader = new Member(Identity.drawn("a", 1), A.host(), A.port());
-        for (Member each : List.of(leader, A)) {
-            GroupFixture peer = new GroupFixture(B);
-            Outbox own = new Outbox(peer.group(), new Sequencer(peer.group(), new Membership(peer.group()).heartbeat()), false);
-            own.add(readings(1), 2);
-            peer.install(each, each, B);
-            peer.group().journal().append(new Entries(1, GroupFixture.run(B, 1, 2)));
-            own.pump();
-            peer.promise(each);
-            peer.cutAll();
-            own.add(readings(0), 1);
-            peer.install(each, each, B);
-            own.pump();
-            peer.pass(2 * GroupFixture.HEARTBEAT_TIMEOUT_MS - 1);
-            own.pump();
-            assertEquals(1, peer.sent(Message.SequencerRequest.class).size(), "another peer may have those before them");
-            peer.pass(1);
-            own.pump();
-            assertEquals(each == A ? 1 : 2, peer.sent(Message.SequencerRequest.class).size(), "version 1 knows nothing of a gap");
-        }
+        GroupFixture peer = new GroupFixture(B);
+        Outbox own = new Outbox(peer.group(), new Sequencer(peer.group(), new Membership(peer.group()).heartbeat()), false);
+        own.add(readings(1), 2);
+        peer.install(A, A, B);
+        peer.group().journal().append(new Entries(1, GroupFixture.run(B, 1, 2)));
+        own.pump();
+        peer.promise(A);
+        peer.cutAll();
+        own.add(readings(0), 1);
+        peer.install(A, A, B);
+        own.pump();
+        peer.pass(2 * GroupFixture.HEARTBEAT_TIMEOUT_MS - 1);
+        own.pump();
+        assertEquals(1, peer.sent(Message.SequencerRequest.class).size(), "another peer may have those before them");
+        peer.pass(1);
+        own.pump();
+        assertEquals(2, peer.sent(Message.SequencerRequest.class).size());
     }
 
     /** G10. */
@@ -305,7 +282,7 @@ class OutboxTest {
             kept.pump();
         }
         kept.onKept(piece);
-        assertEquals(List.of(1L), requested(), "members of the first release know no gaps");
+        assertEquals(List.of(1L, 3L), requested());
     }
 
     /** With one byte more, its line would be too long for the others. */

@@ -24,7 +24,7 @@ class SequencerTest {
     }
 
     private void request(long firstN, int count) {
-        sequencer.onRequest(new Message.SequencerRequest(leader.group().view().id(), GroupFixture.run(B, firstN, count)));
+        sequencer.onRequest(new Message.SequencerRequest(leader.group().view().id(), GroupFixture.run(B, firstN, count), false));
     }
 
     @Test
@@ -104,7 +104,7 @@ class SequencerTest {
         GroupFixture alone = new GroupFixture(A, 0, 3);
         Sequencer sequencer = new Sequencer(alone.group(), new Membership(alone.group()).heartbeat());
         alone.install(A, A, B);
-        sequencer.onRequest(new Message.SequencerRequest(alone.group().view().id(), GroupFixture.run(B, 1, 1)));
+        sequencer.onRequest(new Message.SequencerRequest(alone.group().view().id(), GroupFixture.run(B, 1, 1), false));
         assertEquals(0, alone.group().journal().last());
         assertEquals(List.of("request_below_quorum"), alone.counted());
     }

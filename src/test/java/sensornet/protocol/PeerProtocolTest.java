@@ -35,13 +35,13 @@ class PeerProtocolTest {
 
     private final List<String> effects = new ArrayList<>();
     private long now;
-    private final PeerProtocol peer = peer(false);
+    private final PeerProtocol peer = peer();
 
-    private PeerProtocol peer(boolean holdsFurther) {
+    private PeerProtocol peer() {
         return new PeerProtocol(
                 new Settings("test", new GroupOptions(1, "id", 5_000, 20_000), Priority.ID, 5_000, JOIN_TIMEOUT_MS, List.of()),
-                new Member(new Identity("a", 1), "127.0.0.1", 5001),
-                new Recovered(new JournalSnapshot(0, 0, 0, 1, Map.of(), List.of()), ViewId.NONE, History.NONE, 0, false, holdsFurther),
+                new Member(Identity.drawn("a", 1), "127.0.0.1", 5001),
+                new Recovered(new JournalSnapshot(0, 0, 0, 1, Map.of(), List.of()), ViewId.NONE, History.NONE, 0, false, false),
                 new Recording(), () -> now, new Random(1));
     }
 
@@ -82,23 +82,9 @@ class PeerProtocolTest {
         }
     }
 
-    /** Its connection may be older than the first further quantity, and so than the refusal of its HELLO. */
-    @Test
-    void aPeerThatCannotReadTheRecordIsNotListenedTo() {
-        for (boolean holdsFurther : new boolean[] {false, true}) {
-            PeerProtocol any = peer(holdsFurther);
-            any.start();
-            effects.clear();
-            any.onMessage(new Member(new Identity("b", 2), "127.0.0.1", 5002), new Message.Commit(ViewId.NONE, 1));
-            assertEquals(holdsFurther ? List.of() : List.of("count fenced"), effects);
-            any.onMessage(new Member(Identity.drawn("b", 2), "127.0.0.1", 5002), new Message.Commit(ViewId.NONE, 1));
-            assertEquals("count fenced", effects.get(effects.size() - 1));
-        }
-    }
-
     @Test
     void aCommitLetsGatheredReadingsGoWithoutATick() {
-        Member leader = new Member(new Identity("b", 2), "127.0.0.1", 5002);
+        Member leader = new Member(Identity.drawn("b", 2), "127.0.0.1", 5002);
         peer.start();
         GroupFixture.install(peer.group(), leader, peer.group().self(), leader);
         ViewId view = peer.group().view().id();
@@ -117,7 +103,7 @@ class PeerProtocolTest {
     /** On a busy host the timer and the network run long before the main thread comes to start the protocol. */
     @Test
     void nothingHappensBeforeTheStartAndTheJoinTimeoutRunsFromThere() {
-        Member other = new Member(new Identity("b", 2), "127.0.0.1", 5002);
+        Member other = new Member(Identity.drawn("b", 2), "127.0.0.1", 5002);
         for (now = 0; now <= 10_000; now += 100) {
             peer.onTick();
             peer.onDatagram(new Message.NewPeerRequest(Message.VERSION, "test", other, new Standing(ViewId.NONE, 0), 1, true));
@@ -164,10 +150,10 @@ class PeerProtocolTest {
         peer.start();
         passes(2 * JOIN_TIMEOUT_MS);
         ViewId view = peer.group().view().id();
-        Member other = new Member(new Identity("b", 2), "127.0.0.1", 5002);
+        Member other = new Member(Identity.drawn("b", 2), "127.0.0.1", 5002);
         effects.clear();
         peer.onMessage(other, new Message.Commit(view, 1));
-        peer.onMessage(new Member(new Identity("a", 1), "127.0.0.1", 5001), new Message.Commit(new ViewId(9, other.identity()), 1));
+        peer.onMessage(new Member(Identity.drawn("a", 1), "127.0.0.1", 5001), new Message.Commit(new ViewId(9, other.identity()), 1));
         assertEquals(List.of("count fenced", "count fenced"), effects.stream().filter(e -> e.startsWith("count")).toList());
     }
 
@@ -187,7 +173,7 @@ class PeerProtocolTest {
         peer.onStored(stores());
         peer.onLinkRestored(b.identity());
         assertEquals(2, effects.stream().filter(e -> e.startsWith("send Promise")).count(), "the first may be lost");
-        View next = new View(view, List.of(new Member(new Identity("a", 1), "127.0.0.1", 5001), b, c), true);
+        View next = new View(view, List.of(new Member(Identity.drawn("a", 1), "127.0.0.1", 5001), b, c), true);
         peer.onMessage(b, new Message.ViewChange(next, 1, ViewId.NONE, List.of()));
         assertEquals(view, peer.group().view().id());
         return view;
@@ -195,13 +181,13 @@ class PeerProtocolTest {
 
     @Test
     void aMemberThatDoesNotLeadOrdersNothing() {
-        Member b = new Member(new Identity("b", 2), "127.0.0.1", 5002);
-        Member c = new Member(new Identity("c", 3), "127.0.0.1", 5003);
+        Member b = new Member(Identity.drawn("b", 2), "127.0.0.1", 5002);
+        Member c = new Member(Identity.drawn("c", 3), "127.0.0.1", 5003);
         ViewId view = joins(b, c);
         Run run = new Run(c.identity(), 1, 1, "DATA|s|2026-01-01T00:00:00Z|1||".getBytes(StandardCharsets.US_ASCII));
         Message.Append append = new Message.Append(view, 0, new Entries(1, run));
         peer.onMessage(c, append);
-        peer.onMessage(b, new Message.SequencerRequest(view, run));
+        peer.onMessage(b, new Message.SequencerRequest(view, run, false));
         assertEquals(0, peer.group().journal().last());
         peer.onMessage(b, append);
         assertEquals(1, peer.group().journal().last());
@@ -210,7 +196,7 @@ class PeerProtocolTest {
     /** The leader is paused. It orders what it finds on the link when it wakes, also if this peer is gone by then. */
     @Test
     void readingsThatWaitToShareAMessageAreSentAtTheNextTickAndBeforeTheEnd() {
-        joins(new Member(new Identity("b", 2), "127.0.0.1", 5002), new Member(new Identity("c", 3), "127.0.0.1", 5003));
+        joins(new Member(Identity.drawn("b", 2), "127.0.0.1", 5002), new Member(Identity.drawn("c", 3), "127.0.0.1", 5003));
         for (Runnable event : List.<Runnable>of(peer::onTick, () -> peer.onStoreFailed("full"))) {
             for (int i = 0; i < 100; i++) {
                 peer.tryPut(new byte[] {1}, 1);
@@ -228,8 +214,8 @@ class PeerProtocolTest {
     /** So the leader gives it up, and the others can go on (F18). */
     @Test
     void aMemberWhoseDiskHangsDoesNotAnswerTheLeader() {
-        Member b = new Member(new Identity("b", 2), "127.0.0.1", 5002);
-        ViewId view = joins(b, new Member(new Identity("c", 3), "127.0.0.1", 5003));
+        Member b = new Member(Identity.drawn("b", 2), "127.0.0.1", 5002);
+        ViewId view = joins(b, new Member(Identity.drawn("c", 3), "127.0.0.1", 5003));
         peer.onStored(stores());
         peer.onMessage(b, new Message.Heartbeat(view, 0, 0, 0));
         assertEquals(1, answeredHeartbeats());
@@ -241,10 +227,10 @@ class PeerProtocolTest {
 
     @Test
     void whoMovesTakesLeaveInItsFormerName() {
-        Member b = new Member(new Identity("b", 2), "127.0.0.1", 5002);
-        ViewId view = joins(b, new Member(new Identity("c", 3), "127.0.0.1", 5003));
-        Member next = new Member(new Identity("a", 9), "127.0.0.9", 5001);
-        assertEquals(new PeerProtocol.Farewell(new Identity("a", 1), new Message.Leave(view), List.of(b)), peer.moveTo(next));
+        Member b = new Member(Identity.drawn("b", 2), "127.0.0.1", 5002);
+        ViewId view = joins(b, new Member(Identity.drawn("c", 3), "127.0.0.1", 5003));
+        Member next = new Member(Identity.drawn("a", 9), "127.0.0.9", 5001);
+        assertEquals(new PeerProtocol.Farewell(Identity.drawn("a", 1), new Message.Leave(view), List.of(b)), peer.moveTo(next));
         assertEquals(next, peer.group().self());
     }
 
@@ -269,7 +255,7 @@ class PeerProtocolTest {
     @Test
     void whoMovesBeforeItHasAGroupTellsNobody() {
         peer.start();
-        assertEquals(new PeerProtocol.Farewell(new Identity("a", 1), null, List.of()),
-                peer.moveTo(new Member(new Identity("a", 9), "127.0.0.9", 5001)));
+        assertEquals(new PeerProtocol.Farewell(Identity.drawn("a", 1), null, List.of()),
+                peer.moveTo(new Member(Identity.drawn("a", 9), "127.0.0.9", 5001)));
     }
 }

@@ -119,8 +119,7 @@ final class AlarmHosts {
         @Override
         public Roster roster() {
             Roster r = real.roster();
-            return new Roster(r.self(), r.keepers(), r.members(), r.recording(), r.caughtUp() && peer != neverCaughtUp, r.older(),
-                    r.deputies());
+            return new Roster(r.self(), r.members(), r.recording(), r.caughtUp() && peer != neverCaughtUp);
         }
 
         @Override

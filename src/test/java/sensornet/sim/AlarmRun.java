@@ -164,7 +164,7 @@ final class AlarmRun {
             List<Edit> edits = request.put(new AlarmDesk(host.member.watcher), host.member.now()).edits();
             host.peer.call(() -> logbook.append("anna", edits, outcome -> {
                 if (outcome == Logbook.Outcome.CONFIRMED) {
-                    confirmed.accept(logbook.roster().keepers());
+                    confirmed.accept(logbook.roster().members());
                 }
             }));
         } catch (RuleException e) {

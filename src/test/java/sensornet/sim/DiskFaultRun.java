@@ -59,7 +59,6 @@ final class DiskFaultRun {
         Environment environment = new Environment(Environment.REAL.protocol(), Environment.REAL.wire(),
                 unused -> new StoreOnDisk(disks.get().followWindows(isWindows)), withLogbook);
         Simulation sim = new Simulation(seed, plan, environment, new Trace(isTraced, isTraced ? System.out : null));
-        sim.upgrade.skip(); // The fixes for power failures hold only when every peer is upgraded.
         sim.invariants.repairs.enable();
         sim.logbooks.losses.enable();
         DiskFaults faults = new DiskFaults(sim, rng, targets);

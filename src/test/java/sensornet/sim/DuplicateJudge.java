@@ -34,9 +34,9 @@ final class DuplicateJudge {
         for (Host host : running) {
             Roster roster = host.member.logbook.roster();
             Map<String, Long> since = membersSince.computeIfAbsent(host, any -> new HashMap<>());
-            since.keySet().retainAll(roster.keepers());
-            roster.keepers().forEach(member -> since.putIfAbsent(member, now));
-            areMerged &= roster.caughtUp() && running.stream().allMatch(other -> roster.keepers().contains(id(other)));
+            since.keySet().retainAll(roster.members());
+            roster.members().forEach(member -> since.putIfAbsent(member, now));
+            areMerged &= roster.caughtUp() && running.stream().allMatch(other -> roster.members().contains(id(other)));
         }
         isPartitioned = isNetworkCut || (isPartitioned && !areMerged);
         if (isPartitioned) {
@@ -62,7 +62,7 @@ final class DuplicateJudge {
 
     /** Returns, for each earlier copy of this message, why it was not the last. */
     List<Cause> arrives(String channel, Notice notice, Host sender, boolean isAnswered, long now) {
-        List<String> view = sender.member.logbook.roster().keepers();
+        List<String> view = sender.member.logbook.roster().members();
         Copy copy = new Copy(sender, view, now, isAnswered);
         List<Copy> earlier = copies.computeIfAbsent(channel + " " + notice.key(), key -> new ArrayList<>());
         List<Cause> causes = earlier.stream().map(first -> cause(notice, first, copy)).toList();

@@ -21,14 +21,13 @@ import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.View;
 import sensornet.model.ViewId;
-import sensornet.model.WireVersion;
 import sensornet.store.MemoryDisk;
 import sensornet.store.logbook.LogbookFile;
 import sensornet.wire.Message;
 
 /**
  * The logbooks of a run: people who edit a few keys on any host at any time, faults of the logbook's disk, and its invariants. In a
- * run without logbooks every peer has the identity of release 0.2.0, and nothing here happens.
+ * run without logbooks nothing here happens.
  */
 final class Logbooks {
     private static final String KIND = "rule";
@@ -64,7 +63,7 @@ final class Logbooks {
     // ---- what happens to hosts
 
     void started(SimPeer peer) throws IOException {
-        if (!peer.identity().reads(WireVersion.LOGBOOK)) {
+        if (!sim.withLogbook) {
             return;
         }
         SimHost host = peer.host();
@@ -175,7 +174,7 @@ final class Logbooks {
             outcome.add(result);
             sim.happened("logbook " + result, 1);
             if (result == Logbook.Outcome.CONFIRMED) {
-                for (Member keeper : keepers(book.protocol.group().view())) {
+                for (Member keeper : book.protocol.group().view().members()) {
                     SimLogbook other = byIdentity.get(keeper.identity());
                     assertInvariant(contains(other.forced, losses.withoutLost(appended)), "logbook-confirmed",
                             book.peer + " confirms " + events.get(first).id() + ", which " + keeper.id() + " has not forced");
@@ -219,10 +218,9 @@ final class Logbooks {
         return number;
     }
 
-    void onSend(Member to, Message message) {
+    void onSend(Message message) {
         if (message instanceof Message.OfLogbook) {
             messages++;
-            assertInvariant(to.identity().reads(WireVersion.LOGBOOK), "logbook-unseen", to + " of an earlier release is sent " + message);
         }
     }
 
@@ -241,7 +239,7 @@ final class Logbooks {
 
     private void assertCaughtUp(SimLogbook book) {
         View view = book.protocol.group().view();
-        List<Member> keepers = keepers(view);
+        List<Member> keepers = view.members();
         if (keepers.stream().anyMatch(m -> byIdentity.get(m.identity()).peer.counters().containsKey("logbook_not_caught_up"))) {
             return;
         }
@@ -252,10 +250,6 @@ final class Logbooks {
                     book.peer + " lacks events of " + keeper.id());
         }
         sim.happened("logbook caught up", 1);
-    }
-
-    private static List<Member> keepers(View view) {
-        return view.members().stream().filter(m -> m.identity().reads(WireVersion.LOGBOOK)).toList();
     }
 
     /** Once the group is one: all have every event that any has, on disk; the state is the expected one; and nothing more is sent. */

@@ -42,7 +42,6 @@ class LostRemovalTest {
     @ParameterizedTest
     @CsvSource({"false, remove", "true, remove", "true, put", "true, put remove"})
     void ruleStaysRemovedOnBothHosts(boolean partnerHasTheRule, String damagedLines) throws IOException {
-        group.useOldRelease(false, "A", "B");
         group.withNineRows(partnerHasTheRule ? new String[] {"A", "B"} : new String[] {"A"});
         confirm(Edit.put("rule", "kept", Map.of()));
         confirm(Edit.put("rule", "old", Map.of()));
@@ -68,7 +67,6 @@ class LostRemovalTest {
     @ParameterizedTest
     @ValueSource(strings = {"put", "remove", "put remove"})
     void removalIsNotRepeatedIfThePartnerHasIt(String damagedLines) throws IOException {
-        group.useOldRelease(false, "A", "B");
         group.withNineRows("A", "B");
         confirm(Edit.put("rule", "old", Map.of()));
         confirm(Edit.remove("rule", "old"));

@@ -207,7 +207,6 @@ class ScenarioDamageTest {
     @Test
     void readingsOfAHostThatGuessedAWrongOriginAreRecordedAfterAMerge() {
         ScenarioGroup group = ScenarioGroup.inDefaultMode("A", "B");
-        group.useOldRelease(false, "A", "B");
         group.start("A", "B");
         group.awaitView("A", "B");
         group.sim.sharesSensors = true; // No other row shows who has this sensor.

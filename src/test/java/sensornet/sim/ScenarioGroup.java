@@ -84,12 +84,10 @@ final class ScenarioGroup {
         return new ScenarioGroup(plan(settings, 500, 300, names), List.of(names), null);
     }
 
-    /** The product's times and default mode, with {@code --keep-data} but without {@code --fsync}. No host runs an old release. */
+    /** The product's times and default mode, with {@code --keep-data} but without {@code --fsync}. */
     static ScenarioGroup withoutFsync(String... names) {
         Settings settings = new Settings("sim", new GroupOptions(1, "id", 5_000, 20_000), Priority.ID, 5_000, 2_000, List.of());
-        ScenarioGroup group = new ScenarioGroup(plan(settings, 500, 300, names).withoutFsync(), List.of(names), null);
-        group.useOldRelease(false, names);
-        return group;
+        return new ScenarioGroup(plan(settings, 500, 300, names).withoutFsync(), List.of(names), null);
     }
 
     /** The same times on a network that carries no datagrams. All have these peers as seeds. */
@@ -179,17 +177,6 @@ final class ScenarioGroup {
     /** Its next starts are with that {@code --quorum}, whatever the others have. */
     void useQuorum(String which, int quorum) {
         host(which).useQuorum(quorum);
-    }
-
-    /** Their next starts are in the release that cannot read further quantities, or in the present one. */
-    void useOldRelease(boolean old, String... which) {
-        List.of(which).forEach(each -> sim.upgrade.runOld(host(each), old));
-    }
-
-    /** How many readings with a further quantity it shows. */
-    long withFurther(String which) {
-        return java.util.stream.IntStream.rangeClosed(1, delivered(which)).map(host(which).journal()::at)
-                .filter(r -> sim.ledger.reading(r).payload().indexOf('=') > 0).count();
     }
 
     private void noteLife(String which) {
@@ -449,7 +436,6 @@ final class ScenarioGroup {
         guarded(messages::releaseAll);
         guarded(() -> {
             sim.faults.heal();
-            sim.upgrade.finish();
             new Convergence(sim).await(sim.clock.now() + 60 * SimClock.SECOND);
         });
         names.forEach(this::noteLife);

@@ -15,7 +15,6 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.Logbook.Outcome;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.LogbookFullException;
-import sensornet.logbook.Roster;
 import sensornet.wire.Message;
 
 /** The logbook in a group. {@link Logbooks} checks each confirmation against the disks, and each "caught up" against the others. */
@@ -92,22 +91,11 @@ class ScenarioLogbookTest {
     }
 
     @Test
-    void nextMemberIsChosenToRaiseAlarmsIfTheLeadersReleaseHasNoLogbook() {
-        g.sim.upgrade.runWithoutLogbook(g.host("A"));
-        g.withNineRows("A", "B", "C");
-        assertConfirmed(put("C", "1", "above -15"));
-        awaitCaughtUp("A", "B", "C");
-        List<String> all = List.of("p3", "p2", "p1"); // no simulated peer announces that it applies calibrations
-        g.same(new Roster("p2", List.of("p2", "p1"), all, true, true), logbook("B").roster(), "roster");
-        converge();
-    }
-
-    @Test
     void joiningPeerWithAHigherIdDoesNotTakeOverRaisingAlarms() {
         g.withNineRows("B", "C");
         g.start("A");
         awaitCaughtUp("B", "A", "C");
-        g.same(List.of("p2", "p3", "p1"), logbook("A").roster().keepers(), "keepers");
+        g.same(List.of("p2", "p3", "p1"), logbook("A").roster().members(), "members");
     }
 
     @Test

@@ -187,7 +187,7 @@ final class SimHost {
         if (sim.plan.newPortAtStart()) {
             port = nextPort();
         }
-        Member self = new Member(sim.upgrade.identity(this, id, sim.rng.nextLong()), address(), port);
+        Member self = new Member(Identity.drawn(id, sim.rng.nextLong()), address(), port);
         long incarnation = self.identity().incarnation();
         everStarted = true;
         if (!sim.plan.keepData()) {
@@ -276,7 +276,7 @@ final class SimHost {
             silentPorts.add(port);
         }
         port = nextPort();
-        Member next = new Member(Identity.drawn(id, sim.faultRng.nextLong(), peer.identity().version()), address(), port);
+        Member next = new Member(Identity.drawn(id, sim.faultRng.nextLong()), address(), port);
         lossesAtStart.put(next.identity(), losses);
         sim.trace.add(sim.clock.now(), 7, index, () -> peer + " moves, and is " + next);
         sim.logbooks.moved(peer.identity(), next.identity());

@@ -76,7 +76,7 @@ final class SimNet {
         long delay = sim.plan.dialDelay(sim.netRng, sim.calm()) + sim.plan.messageDelay(sim.netRng, sim.calm());
         sim.clock.after(delay, () -> {
             SimPeer there = toHost.peer();
-            if (there != null && there.self().port() == port && reaches(from.host(), toHost) && !Upgrade.refuse(from, there)) {
+            if (there != null && there.self().port() == port && reaches(from.host(), toHost)) {
                 arrive(from.self(), there.self(), toHost, line);
             }
         });
@@ -104,9 +104,6 @@ final class SimNet {
         SimPeer peer = to.peer();
         if (peer != null && !(to.paused() && sim.netRng.chance(0.5))) {
             Message.NewPeerRequest request = (Message.NewPeerRequest) sim.wire.decode(line);
-            if (!Upgrade.canRead(peer.identity(), request)) {
-                return;
-            }
             to.whenAwake(peer, () -> peer.call(() -> peer.protocol().onDatagram(request)));
         }
     }
@@ -148,9 +145,6 @@ final class SimNet {
         if (there == null || there.self().port() != to.port()) {
             return toHost.isSilent(to.port()) ? Dial.SILENT : Dial.REFUSED;
         }
-        if (from.peer() != null && Upgrade.refuse(from.peer(), there)) {
-            return Dial.SILENT; // REFUSED to HELLO proves nothing
-        }
         return there.identity().equals(to.identity()) ? Dial.ANSWERED : Dial.OTHER_INCARNATION;
     }
 
@@ -169,10 +163,6 @@ final class SimNet {
             return;
         }
         Message message = sim.wire.decode(line);
-        if (!Upgrade.canRead(to.identity(), message)) {
-            breakLink(from.identity(), to.identity());
-            return;
-        }
         toHost.whenAwake(peer, () -> {
             if (!sim.hooks.arrives(from, peer, message)) {
                 return;

@@ -226,7 +226,7 @@ final class SimPeer implements Effects {
             } else if (message instanceof Message.Levelled) {
                 sim.invariants.isLevel(this);
             }
-            sim.logbooks.onSend(to, message);
+            sim.logbooks.onSend(message);
             sim.hooks.onSend(this, to, message);
             if (!muted) {
                 sim.net.send(this, to, message);

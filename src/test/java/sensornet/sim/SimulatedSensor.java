@@ -62,7 +62,7 @@ final class SimulatedSensor {
             int sensor = rng.below(2);
             readings.add("DATA|" + (sim.sharesSensors ? "all" : peer.origin().id()) + "-s" + sensor + "|" + now + "|" + counter + "|"
                     + Long.toUnsignedString(peer.origin().incarnation() & 0xffffff) + "|"
-                    + sim.upgrade.further(peer, counter, further.get(sensor)));
+                    + (sim.hooks.drawsAccidents() ? further.get(sensor).next(counter) : ""));
         }
         return readings;
     }

@@ -28,7 +28,6 @@ final class Simulation {
     private final Readers readers;
     /** Null unless this seed is about such a network and nothing else. */
     private final PartialNetwork partial;
-    final Upgrade upgrade;
     final Logbooks logbooks;
     final boolean withLogbook;
     /** Of journal or kept file read at a time, if that is less than was asked for: long histories in small. */
@@ -75,7 +74,6 @@ final class Simulation {
         this.partial = PartialNetwork.draw(this, root.fork("partial"));
         this.withLogbook = environment.logbook();
         this.logbooks = new Logbooks(this, root.fork("logbook"));
-        this.upgrade = new Upgrade(this, root.fork("upgrade"), plan.keepData() && partial == null && !plan.trims());
         Rng pieces = root.fork("pieces");
         this.pieceBytes = pieces.chance(0.5) ? Integer.MAX_VALUE : (int) pieces.spread(50, 10_000);
         this.longHistory = root.fork("sealed").chance(0.25);
@@ -114,7 +112,6 @@ final class Simulation {
         steering.off();
         faults.heal();
         time.heal();
-        upgrade.finish();
         // Who catches up in small pieces over a disk that is as slow as the timeouts needs a while, and others wait for it.
         new Convergence(this).await(clock.now() + plan.healTime() + 1_000 * plan.diskBase());
         readers.finish();

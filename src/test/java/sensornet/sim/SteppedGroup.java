@@ -152,7 +152,6 @@ public final class SteppedGroup {
     public void converge() {
         sim.faults.heal();
         sim.time.heal();
-        sim.upgrade.finish();
         new Convergence(sim).await(now() + sim.plan.healTime());
         if (!hasLostData) {
             requireShownRows();

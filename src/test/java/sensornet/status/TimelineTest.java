@@ -6,18 +6,31 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.group.ElectionStep;
+import sensornet.group.Failure;
 import sensornet.group.HeartbeatMonitor.Silence;
 import sensornet.group.Phase;
+import sensornet.group.PhaseReason;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.View;
 import sensornet.model.ViewId;
 
 class TimelineTest {
+    private static final PhaseReason ANY_REASON = new PhaseReason(PhaseReason.Kind.OTHER, "", "");
+    private static final Map<String, Failure> FAILURES = Stream.of(
+            Failure.KILLED,
+            new Failure(Failure.Kind.RESTARTED, 0, "its id came back"),
+            new Failure(Failure.Kind.SILENT, 20_000, "silent for 20000ms"),
+            new Failure(Failure.Kind.SILENT, 0, "suspected by others and silent"),
+            new Failure(Failure.Kind.STUCK, 0, "commits nothing for 40000ms"),
+            new Failure(Failure.Kind.DROPPED, 0, "not in the new view")).collect(Collectors.toMap(Failure::text, failure -> failure));
+
     private Instant now = Instant.parse("2026-01-01T12:00:00Z");
     private final Timeline story = new Timeline(null, () -> now);
     private int views;
@@ -25,12 +38,16 @@ class TimelineTest {
     /** @param ids the leader first */
     private void install(boolean quorate, String... ids) {
         List<Member> members = Arrays.stream(ids).map(id -> new Member(new Identity(id, 1), "127.0.0.1", 5)).toList();
-        story.onPhase(Phase.MEMBER, "installed");
+        story.onPhase(Phase.MEMBER, ANY_REASON);
         story.installed(new View(new ViewId(++views, members.get(0).identity()), members, quorate));
     }
 
+    private static PhaseReason offerOf(String leader) {
+        return new PhaseReason(PhaseReason.Kind.OFFER, leader, "");
+    }
+
     private void fail(String id, String reason) {
-        story.onFailed(new Identity(id, 1), reason);
+        story.onFailed(new Identity(id, 1), FAILURES.get(reason));
     }
 
     private List<String> told() {
@@ -39,18 +56,18 @@ class TimelineTest {
 
     @Test
     void aLeaderThatIsLostAndComesBackIsToldInTheWordsOfAnOperator() {
-        story.onPhase(Phase.SEARCHING, "start");
-        story.onPhase(Phase.JOINING, "offer of a/1f@127.0.0.1:5");
+        story.onPhase(Phase.SEARCHING, new PhaseReason(PhaseReason.Kind.START, "", ""));
+        story.onPhase(Phase.JOINING, offerOf("a"));
         install(true, "c", "a", "b");
         fail("c", "killed");
         assertEquals(Map.of("c", now), story.missing());
         now = now.plusMillis(30);
-        story.onPhase(Phase.ELECTING, "killed");
-        story.onPhase(Phase.COORDINATING, "nobody higher answered");
+        story.onPhase(Phase.ELECTING, ANY_REASON);
+        story.onPhase(Phase.COORDINATING, ANY_REASON);
         now = now.plusMillis(60);
         install(true, "b", "a");
         now = now.plusSeconds(400);
-        story.onPhase(Phase.FOLLOWING, "COORDINATOR of b");
+        story.onPhase(Phase.FOLLOWING, ANY_REASON);
         install(true, "b", "a", "c", "d");
         assertEquals(List.of("start: This host started.", "view: c leads the group, with a and b.", "failed: c was lost: its process ended.",
                 "view: b leads now. New readings waited 0.1 s.", "view: c is back after 6 min. d joined."), told());
@@ -67,10 +84,10 @@ class TimelineTest {
     @Test
     void anElectionHasItsOwnMessagesAndNotThoseOfAnEarlierJoin() {
         install(true, "c", "a");
-        story.onPhase(Phase.FOLLOWING, "COORDINATOR of c");
+        story.onPhase(Phase.FOLLOWING, ANY_REASON);
         story.onElectionStep(new ElectionStep("a", "c", "PROMISE", ""));
         install(true, "c", "a", "b");
-        story.onPhase(Phase.FOLLOWING, "COORDINATOR of b");
+        story.onPhase(Phase.FOLLOWING, ANY_REASON);
         ElectionStep promise = new ElectionStep("a", "b", "PROMISE", "");
         story.onElectionStep(promise);
         story.onLeft(new Identity("c", 1));
@@ -81,7 +98,7 @@ class TimelineTest {
     @Test
     void joiningAnotherLeaderIsNoElection() {
         install(true, "a", "b");
-        story.onPhase(Phase.JOINING, "offer of z/2@127.0.0.1:6");
+        story.onPhase(Phase.JOINING, offerOf("z"));
         install(true, "z", "a", "b");
         assertEquals(null, story.election());
     }
@@ -150,7 +167,7 @@ class TimelineTest {
     @Test
     void leaderThatRejoinsAfterItsOwnHangGivesNoWaitingTime() {
         install(true, "b", "a");
-        story.onPhase(Phase.JOINING, "offer of a/1@127.0.0.1:5");
+        story.onPhase(Phase.JOINING, offerOf("a"));
         install(true, "a", "b");
         assertEquals("a leads now.", story.lastElection().text());
     }
@@ -159,7 +176,7 @@ class TimelineTest {
     @Test
     void aMemberDoesNotSayHowLongTheLeaderWaited() {
         install(true, "a", "b", "c");
-        story.onPhase(Phase.FOLLOWING, "COORDINATOR of a");
+        story.onPhase(Phase.FOLLOWING, ANY_REASON);
         fail("b", "not in the new view");
         now = now.plusMillis(100);
         install(true, "a", "c");
@@ -175,7 +192,7 @@ class TimelineTest {
         install(true, "a", "b");
         install(false, "a");
         install(true, "a", "b");
-        story.onPhase(Phase.JOINING, "offer of z/2@127.0.0.1:6");
+        story.onPhase(Phase.JOINING, offerOf("z"));
         assertEquals(List.of("view: a leads the group, with b.", "quorum: b left. The group has no quorum: new readings wait until more hosts join.",
                 "view: b joined. The group has its quorum again.",
                 "merge: Found another part of the group, led by z. This host is joining it."), told());
@@ -183,8 +200,8 @@ class TimelineTest {
 
     @Test
     void aRoundThatOnlyBringsANewcomerInIsNoElection() {
-        story.onPhase(Phase.LEADER, "installed");
-        story.onPhase(Phase.COORDINATING, "to admit [b/1@127.0.0.1:5]");
+        story.onPhase(Phase.LEADER, ANY_REASON);
+        story.onPhase(Phase.COORDINATING, new PhaseReason(PhaseReason.Kind.ADMISSION, "", ""));
         assertEquals(0, story.elections());
         assertEquals(List.of(), told());
     }

@@ -57,7 +57,7 @@ class CodecTest {
 
     @Test
     void theMessageKeepsNoPartOfTheBuffer() throws WireException {
-        byte[] line = Codec.encode(new Message.SequencerRequest(Samples.V7, Samples.RUN));
+        byte[] line = Codec.encode(new Message.SequencerRequest(Samples.V7, Samples.RUN, false));
         Message.SequencerRequest m = (Message.SequencerRequest) Codec.decode(line, 0, line.length);
         Arrays.fill(line, (byte) 'x');
         assertArrayEquals(Samples.RUN.payloads(), m.run().payloads());
@@ -142,7 +142,7 @@ class CodecTest {
     /** Otherwise no journal could take it. */
     @Test
     void aRunWithTooManyBytesIsRefused() {
-        String line = new String(Codec.encode(new Message.SequencerRequest(Samples.V7, Samples.RUN)), UTF_8);
+        String line = new String(Codec.encode(new Message.SequencerRequest(Samples.V7, Samples.RUN, false)), UTF_8);
         String readings = new String(Samples.RUN.payloads(), UTF_8);
         String more = line.replace(readings, readings + (";" + readings).repeat(Run.MAX_BYTES / (readings.length() + 1)));
         WireException e = assertThrows(WireException.class, () -> decode(more));

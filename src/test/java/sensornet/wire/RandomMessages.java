@@ -29,7 +29,7 @@ final class RandomMessages {
         return switch (random.nextInt(6)) {
             case 0 -> pick(OTHERS);
             case 1 -> new Message.Welcome(new Member(identity(), "127.0.0.1", 5001));
-            case 2 -> new Message.SequencerRequest(context, entries().run());
+            case 2 -> new Message.SequencerRequest(context, entries().run(), false);
             default -> fetchedEntries();
         };
     }

@@ -94,7 +94,7 @@ final class Samples {
         m.put("STALE:" + V7_TEXT + " " + M2_TEXT + " 9", new Stale(V7, M2, 9));
         m.put("LEAVE:" + V7_TEXT, new Leave(V7));
         m.put("SEQUENCER_REQUEST:" + ONE + ";" + TWO + " " + V7_TEXT + " peer1/1a2b 41 2",
-                new SequencerRequest(V7, RUN));
+                new SequencerRequest(V7, RUN, false));
         m.put("APPEND:" + V7_TEXT + " 9 10 peer1/1a2b 41 2 " + ONE + ";" + TWO,
                 new Append(V7, 9, new Entries(10, RUN)));
         m.put("ACK:" + V7_TEXT + " 11", new Ack(V7, 11));
@@ -144,9 +144,9 @@ final class Samples {
                 new Fetch(ViewId.NONE, 1, Fetch.NO_HASH), new Fetch(top, max, -1),
                 new Fetched(top, max, 0, 0, 0, false), new FetchedMark(ViewId.NONE, new ViewMark(top, 1)),
                 new FetchedEntries(top, top, new Entries(max, run(longest, max, SHORTEST))),
-                new Append(top, max, new Entries(max, longestRun)), new SequencerRequest(top, longestRun),
+                new Append(top, max, new Entries(max, longestRun)), new SequencerRequest(top, longestRun, false),
                 new SequencerRequest(top, new Run(longest, 1, most,
-                        String.join(";", Collections.nCopies(most, SHORTEST)).getBytes(StandardCharsets.US_ASCII))),
+                        String.join(";", Collections.nCopies(most, SHORTEST)).getBytes(StandardCharsets.US_ASCII)), false),
                 new Election("0", ViewId.NONE, 0), new Election("a".repeat(64), top, max), new Ok(0), new Ok(max),
                 new Promise(top, new Report(new Standing(ViewId.NONE, 0), History.NONE, List.of(), max)),
                 new Refuse(top, max, RefuseReason.NOT_MEMBER), new Refuse(top, 0, RefuseReason.LEADER_ALIVE),

@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import sensornet.alarm.AlarmRecords;
 import sensornet.base.Counters;
 import sensornet.catalog.CatalogDesk;
 import sensornet.catalog.LiveCatalog;
@@ -98,10 +97,9 @@ final class ServedRecord implements AutoCloseable {
     }
 
     /** Decides as the routes of name, hide, note, place and set do. Returns the answer. */
-    @SuppressWarnings("deprecation") // This record has no alarms that could compare the coverage.
     String command(String time, Function<CatalogDesk, CatalogDesk.Decision> command) throws IOException {
         CatalogDesk.Decision decision = command.apply(new CatalogDesk(catalog.get(),
-                Set.copyOf(new CsvReadings(new SensorHistory(dir)).sensors()), AlarmRecords.rules(logbook), ZoneOffset.UTC));
+                Set.copyOf(new CsvReadings(new SensorHistory(dir)).sensors()), ZoneOffset.UTC));
         change(time, "anna", decision.edits().toArray(Edit[]::new));
         return decision.text();
     }

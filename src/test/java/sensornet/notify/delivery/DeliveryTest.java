@@ -225,7 +225,7 @@ class DeliveryTest {
         group.recording = false;
         group.run(10 * MINUTE);
         group.recording = true;
-        group.logbooks.view(List.of("a", "b", "c"), List.of("a", "b", "c"), false);
+        group.logbooks.view(List.of("a", "b", "c"), false);
         group.run(10 * MINUTE);
         assertEquals(3, group.tries.size());
         group.service = (host, send) -> host.equals("a") ? SendResult.failed("no route") : SendResult.SENT;

@@ -97,7 +97,7 @@ class LauncherIT {
     @Test
     void theJarIsBuiltIfItIsMissingOrASourceHasChangedOrGone() {
         String said = Commands.output("bash", "-c", """
-                mkdir -p $0/{scripts,bin,target,src/main,src/compat} && cp scripts/build-jar.sh $0/scripts && cd $0 || exit
+                mkdir -p $0/{scripts,bin,target,src/main} && cp scripts/build-jar.sh $0/scripts && cd $0 || exit
                 printf '#!/bin/sh\\necho built >>calls\\n' >bin/mvn && chmod +x bin/mvn && touch pom.xml src/main/A.java
                 step() {
                     : >calls && PATH=$0/bin:$PATH scripts/build-jar.sh >/dev/null && echo "$1 $(wc -l <calls)"
@@ -112,7 +112,7 @@ class LauncherIT {
     @Test
     void testClassesAreBuiltAfterASourceHasChangedEvenIfTheJarsAreNewer() {
         String said = Commands.output("bash", "-c", """
-                mkdir -p $0/{scripts,bin,target/test-classes,src/{main,compat,test/{java,resources}}} || exit
+                mkdir -p $0/{scripts,bin,target/test-classes,src/{main,test/{java,resources}}} || exit
                 cp scripts/build-tests.sh $0/scripts && cd $0 || exit
                 printf '#!/bin/sh\\necho built >>calls; test ! -e broken\\n' >bin/mvn && chmod +x bin/mvn
                 touch pom.xml src/test/java/A.java

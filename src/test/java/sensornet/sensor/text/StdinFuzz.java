@@ -71,7 +71,7 @@ public final class StdinFuzz {
 
     static void taken(byte[] payloads, int count) {
         Run run = new Run(new Identity("p", 1), 1, count, payloads);
-        byte[] line = Codec.encode(new Message.SequencerRequest(VIEW, run));
+        byte[] line = Codec.encode(new Message.SequencerRequest(VIEW, run, false));
         try {
             Codec.decode(line, 0, line.length);
         } catch (WireException e) {
