@@ -83,7 +83,7 @@ interface Board {
   channels: Channel[];
   unwatched: string[];
   /** For each missing host, the names of the sensors that depend on it. Older hosts lack this member. */
-  unmonitored?: Record<string, string[]>;
+  unmonitored: Record<string, string[]>;
   coverage: string;
   problem: string;
   within_limits: number;

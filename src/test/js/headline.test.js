@@ -78,7 +78,6 @@ test('a host with two alarms counts its sensors once, and a pair on two missing 
   await learn([], []);
   settle({view: 'tiles'});
   const sameHost = {...hostDown, kind: 'silent', alarm: 'second'};
-  assert.equal(headOf(hostDown, sameHost), '1 host down · 2 unmonitored', 'an older host');
   board.unmonitored = {pi: ['x', 'Pair'], pi2: ['Pair', 'y'], 'without-alarm': ['z']};
   assert.equal(headOf(hostDown, sameHost, alarm('host', {host: 'pi2'})), '2 hosts down · 3 unmonitored');
 });

@@ -12,21 +12,19 @@ async function change(...responses) {
   const sent = [];
   remember('change', 'secret');
   globalThis.fetch = async (_, {headers}) => {
-    sent.push(headers.Authorization ?? headers['Sensornet-Token']);
+    sent.push(headers['Sensornet-Token']);
     return responses.shift();
   };
   const outcome = await tell('set', {}).then(({text}) => text, error => error.message.split(/[.:,]/)[0]);
   return [sent, outcome, recall('change')];
 }
 
-test('only the challenge of an older host makes the dashboard send its token as Bearer', async () => {
+test('a change carries the token, and returns the response', async () => {
   assert.deepEqual(await change(Response.json({text: 'Done'})), [['secret'], 'Done', 'secret']);
-  assert.deepEqual(await change(challenge('Bearer'), Response.json({text: 'Done'})), [['secret', 'Bearer secret'], 'Done', 'secret']);
 });
 
 test('a token that a host refuses is forgotten', async () => {
   assert.deepEqual(await change(challenge('Sensornet-Token')), [['secret'], 'Nothing was changed', '']);
-  assert.deepEqual(await change(challenge('Bearer'), challenge('Bearer')), [['secret', 'Bearer secret'], 'Nothing was changed', '']);
 });
 
 test('a named token that a host refuses is kept, but allows no change until a host accepts it', async () => {

@@ -8,11 +8,10 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * A maintenance window: a snooze of one sensor that {@link DefrostEnds} can end early. Releases before 0.9.0 treat it as a plain snooze.
+ * A maintenance window: a snooze of one sensor that {@link DefrostEnds} can end early.
  *
  * <p>Each suppressed alarm is stored in its own logbook entry, not in the snooze's, because rewriting the snooze could restore it just
- * after a user has ended it. A brief excursion, such as an opened door, must not get such an entry, or a host on release 0.9.0 would end
- * the snooze when the door closes.
+ * after a user has ended it. A brief excursion, such as an opened door, gets no such entry.
  *
  * @param held the limit alarms that this defrost has suppressed, one per rule
  */

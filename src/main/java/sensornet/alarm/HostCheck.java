@@ -5,10 +5,7 @@ import java.util.List;
 
 /** Finds hosts that are missing, disks that are filling up, and entries of the logbook that a host has lost to a damaged disk. */
 record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boolean hasChannel) {
-    /**
-     * The source of the damaged-logbook alarm. Its host is left empty, because release 0.5.0 takes any disk alarm with a host to mean a
-     * full disk, and clears the alarm if that host's disk has room.
-     */
+    /** The source of the damaged-logbook alarm. Its host is empty, which distinguishes it from the alarm about a full disk. */
     static final Alarm.Source LOSS = Alarm.Source.builtIn(Alarm.Kind.DISK, "logbook damaged", "");
     /** How long to wait, after a host joins, for lost logbook events to be fetched from it. */
     private static final long FETCH_MS = 10_000;

@@ -25,7 +25,7 @@ record OutageFinder(WatchList watched, HostPresence presence, Assessment result,
      */
     Optional<Outage> find(long earliestEnd, List<String> unheard) {
         if (members.isEmpty() || presence.isAway() || !book.starts.keys().containsAll(members)) {
-            return Optional.empty(); // An absent host, or one with an older release, may have been running all the time.
+            return Optional.empty(); // An absent host may have been running all the time.
         }
         // An observer (a retired host without channels) that kept running does not shorten the outage, because it could notify nobody.
         boolean areAllObservers = members.stream().allMatch(presence::isObserver);

@@ -15,7 +15,7 @@ import sensornet.logbook.Edit;
 final class PartitionRecovery {
     /** How long to wait for more hosts after the first one reconnects, before the partition is reported. */
     private static final long HOST_WAIT_MS = 15_000;
-    /** How long to wait for a reconnected host's {@link #report} of its recording time. Release 0.8.0 never writes that report. */
+    /** How long to wait for a reconnected host's {@link #report} of its recording time. */
     private static final long REPORT_WAIT_MS = 10_000;
     /** The time allowed for the other side's rows to arrive after reconnecting. A longer silence is attributed to the sensor. */
     private static final long ROW_WAIT_MS = Spans.MINUTE;

@@ -41,7 +41,7 @@ final class CatalogWatch implements Supplier<Catalog> {
                 catalog = answer.equals(text) ? catalog : parse(answer);
                 text = answer;
             } catch (IOException | IllegalArgumentException e) {
-                // Keep the last catalog. Release 0.2.0 lacks this route, and the reading stream already reports an unreachable peer.
+                // Keep the last catalog. The reading stream already reports an unreachable peer.
             }
             due = System.nanoTime() + REFRESH_NANOS;
         }

@@ -29,7 +29,7 @@ record NeighbourState(String phase, double uptime, long last, long committed, lo
         Map<?, ?> peer = (Map<?, ?>) answer.get("peer");
         Map<?, ?> log = (Map<?, ?>) answer.get("log");
         Map<?, ?> view = (Map<?, ?>) answer.get("view");
-        Map<?, ?> disk = answer.get("disk") instanceof Map<?, ?> d ? d : Map.of(); // release 0.1.0 does not say so much
+        Map<?, ?> disk = answer.get("disk") instanceof Map<?, ?> d ? d : Map.of();
         return new NeighbourState(text(peer.get("phase")), ((Number) peer.get("uptime_seconds")).doubleValue(), (Long) log.get("last"),
                 (Long) log.get("committed"), (Long) log.get("delivered"), view == null ? null : text(view.get("leader")),
                 text(peer.get("version")), disk.get("days_left") instanceof Number n ? n.doubleValue() : Double.NaN,

@@ -150,14 +150,14 @@ final class ReadingsHandler implements HttpHandler {
         // by name.
         RowOutput rows = new RowOutput(wanted.format, provenance(exchange, wanted), first == 1 || first < replay.first() || wanted.identity,
                 () -> further(wanted.filter), text -> line(out, text));
-        // Only a bridge asks like this. Those of earlier releases skip the remarks.
+        // Only a bridge asks like this.
         pump(replay, first, wanted, rows, out, provenance(exchange, wanted) == Provenance.BY_PLACE && wanted.format == RowFormat.CSV);
         out.flush();
     }
 
     /**
-     * {@link ReadingFeed} passes the names of quantities on, to MQTT for instance, so it must get them unchanged. That of release 0.2.0
-     * cannot ask for this. It is known by its question, and by not naming itself.
+     * {@link ReadingFeed} passes the names of quantities on, to MQTT for instance, so it must get them unchanged. It is
+     * known by its question, and by not naming itself.
      */
     private static Provenance provenance(HttpExchange exchange, Wanted wanted) {
         if (!wanted.identity) {

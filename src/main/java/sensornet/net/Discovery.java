@@ -27,7 +27,7 @@ import sensornet.wire.Message;
  * this tries to open it again every second.
  *
  * <p>A peer on loopback also listens to {@link LoopbackMulticast}, and sends there too while it does not hear its own broadcasts.
- * The broadcast always goes out, because releases before 0.5.0 know nothing else.
+ * The broadcast always goes out, since hearing it is what ends the multicasts.
  */
 final class Discovery implements AutoCloseable {
     static final long REOPEN_MS = 1_000;

@@ -22,7 +22,7 @@ const QUOTA_NOTE = 'ntfy.sh allows your site 250 messages a day in total, and ea
 /** @type {() => Promise<Group>} */
 const askGroup = () => ask('people').catch(() => /** @type {Group} */ ({bases: [], obstacle: NO_ANSWER, public_server: false}));
 
-/** @type {(name: string) => Promise<{hasLink: boolean, canAddLink: boolean}>} An older host has no links. */
+/** @type {(name: string) => Promise<{hasLink: boolean, canAddLink: boolean}>} */
 async function askLinks(name) {
   /** @type {{links: {name: string}[], obstacle: string | null}} */
   const group = await ask('links').catch(() => ({links: /** @type {{name: string}[]} */ ([]), obstacle: NO_ANSWER}));

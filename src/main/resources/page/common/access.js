@@ -41,7 +41,7 @@ export function setRefused() {
   refused = true;
 }
 
-/** Call this if a host refuses a change. A token that may be a colleague's is kept, since the host may be older, or not caught up. */
+/** Call this if a host refuses a change. A token that may be a colleague's is kept, since the host may not have caught up. */
 export function onRefusedChange() {
   if (recall('holder')) setRefused();
   else takeToken('');

@@ -12,7 +12,7 @@ const MAX_SILENT = 10_000;
  * @type {Board}
  */
 export let board = {rules: [], alarms: [], snoozes: [], quiet: [], quiet_count: 0, retired: [], channels: [], unwatched: [], coverage: '',
-  problem: '', within_limits: 0, silence_limits: {}, names: {}};
+  problem: '', within_limits: 0, silence_limits: {}, names: {}, unmonitored: {}};
 
 /** Throws the refusal if the host's alarm engine does not respond, because the host's current values then stop updating too. */
 export async function refreshBoard() {

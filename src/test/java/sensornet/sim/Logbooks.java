@@ -174,10 +174,10 @@ final class Logbooks {
             outcome.add(result);
             sim.happened("logbook " + result, 1);
             if (result == Logbook.Outcome.CONFIRMED) {
-                for (Member keeper : book.protocol.group().view().members()) {
-                    SimLogbook other = byIdentity.get(keeper.identity());
+                for (Member member : book.protocol.group().view().members()) {
+                    SimLogbook other = byIdentity.get(member.identity());
                     assertInvariant(contains(other.forced, losses.withoutLost(appended)), "logbook-confirmed",
-                            book.peer + " confirms " + events.get(first).id() + ", which " + keeper.id() + " has not forced");
+                            book.peer + " confirms " + events.get(first).id() + ", which " + member.id() + " has not forced");
                 }
             }
         }));
@@ -239,15 +239,15 @@ final class Logbooks {
 
     private void assertCaughtUp(SimLogbook book) {
         View view = book.protocol.group().view();
-        List<Member> keepers = view.members();
-        if (keepers.stream().anyMatch(m -> byIdentity.get(m.identity()).peer.counters().containsKey("logbook_not_caught_up"))) {
+        List<Member> members = view.members();
+        if (members.stream().anyMatch(m -> byIdentity.get(m.identity()).peer.counters().containsKey("logbook_not_caught_up"))) {
             return;
         }
-        for (Member keeper : keepers) {
-            BitSet theirs = keeper.identity().equals(book.peer.identity()) ? book.held
-                    : heldAtInstall.get(new Install(view.id(), keeper.identity()));
+        for (Member member : members) {
+            BitSet theirs = member.identity().equals(book.peer.identity()) ? book.held
+                    : heldAtInstall.get(new Install(view.id(), member.identity()));
             assertInvariant(theirs != null && contains(book.held, losses.withoutLost(theirs)), "logbook-caught-up",
-                    book.peer + " lacks events of " + keeper.id());
+                    book.peer + " lacks events of " + member.id());
         }
         sim.happened("logbook caught up", 1);
     }

@@ -173,7 +173,7 @@ public final class AlarmCommand implements Subcommand {
         return text;
     }
 
-    /** Converts {@code --since} to a query value. A duration is sent as a duration, since older peers accept nothing else. */
+    /** Converts {@code --since} to a query value. A duration is sent as a duration, so that it counts from the peer's clock. */
     private static String since(String text) throws UsageException {
         Instant now = Instant.now();
         try {

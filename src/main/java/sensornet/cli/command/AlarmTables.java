@@ -59,15 +59,13 @@ final class AlarmTables {
                 + " without a reading): " + String.join(", ", each.getValue())) + "\n").collect(Collectors.joining());
     }
 
-    /** Returns the sensor's name from the response, or else its id. Older peers send no names. */
+    /** Returns the sensor's name from the response, or else its id. */
     private static String name(Object id, Map<?, ?> answer) {
         return String.valueOf(answer.get("names") instanceof Map<?, ?> names && names.containsKey(id) ? names.get(id) : id);
     }
 
     private static String coverage(Map<?, ?> board) {
-        if (!(board.get("unwatched") instanceof List<?> ids)) {
-            return ""; // Older peers do not list the unmonitored sensors.
-        }
+        List<?> ids = (List<?>) board.get("unwatched");
         String text = String.valueOf(board.get("coverage"));
         if (!ids.isEmpty()) {
             String more = ids.size() > MAX_IN_STATUS ? " and more" : "";

@@ -49,7 +49,7 @@ final class GroupTable {
         int members = best.view().members().size();
         text.append(Table.printable("group " + best.peer().group() + ": " + (members == 0 ? "no view" : "view " + best.view().id()
                 + ", leader " + best.view().leader() + ", " + members + (members == 1 ? " member" : " members"))));
-        if (best.log().first() > 0) { // a peer of an earlier version does not say
+        if (best.log().first() > 0) {
             text.append(", readings from ").append(best.log().first()).append(" on");
         }
         text.append('\n').append(health).append('\n').append(peers(best, last)).append('\n');
@@ -125,7 +125,7 @@ final class GroupTable {
 
     private static boolean isQuiet(SensorStatus row, SensorStatus judged) {
         boolean hasMissedThree = !row.quietSince().isEmpty();
-        if (judged.probes().size() > 1) { // a peer of 0.7.0 gives no role
+        if (judged.probes().size() > 1) {
             return row.state().isEmpty() ? hasMissedThree : !row.state().equals("living");
         }
         return judged.state().equals("silent") || (hasMissedThree && !judged.state().equals("ok"));

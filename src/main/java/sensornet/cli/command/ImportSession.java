@@ -32,7 +32,7 @@ final class ImportSession implements Transfer.Desk {
         return answer;
     }
 
-    /** Finishes the import and returns its id. Returns empty if no import was declared, or if the peer runs release 0.3.0. */
+    /** Finishes the import and returns its id. Returns empty if no import was declared. */
     Optional<String> finish() throws IOException {
         if (id.isPresent()) {
             post(ImportUndo.FINISH, new byte[0]);

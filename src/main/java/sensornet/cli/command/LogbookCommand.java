@@ -86,7 +86,7 @@ public final class LogbookCommand implements Subcommand {
         return LogbookHandler.PATH + query;
     }
 
-    /** Returns the response of the first peer that serves its logbook. Peers up to release 0.2.0 have no logbook. */
+    /** Returns the response of the first peer that serves its logbook. */
     private static HttpText.Stream open(HttpText client, List<String> peers, String path) throws IOException {
         IOException failure = null;
         for (String peer : peers) {
@@ -96,8 +96,7 @@ public final class LogbookCommand implements Subcommand {
                 failure = e;
             }
         }
-        throw new IOException("no peer returned its logbook (releases up to 0.2.0 have none)"
-                + (failure == null ? "" : ": " + failure.getMessage()), failure);
+        throw new IOException("no peer returned its logbook" + (failure == null ? "" : ": " + failure.getMessage()), failure);
     }
 
     /** Prints a UTF-8 response from {@code /logbook}, and returns the number of events shown. JSON output is not filtered. */

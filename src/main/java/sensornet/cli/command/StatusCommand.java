@@ -132,7 +132,7 @@ public final class StatusCommand implements Subcommand {
         try {
             return group.get("/catalog?brief", catalog -> TemperatureScale.parse(catalog.text("unit"))).orElse(TemperatureScale.C);
         } catch (IOException e) {
-            return TemperatureScale.C; // an earlier release; the table's heading names the unit that it has
+            return TemperatureScale.C; // the table's heading names the unit that it has
         }
     }
 
@@ -187,8 +187,6 @@ public final class StatusCommand implements Subcommand {
             } else if (peers.stream().anyMatch(peer -> peer.peer().fetching().isEmpty())) { // otherwise the findings list the alarms
                 board = Answer.read(said, answer -> AlarmTables.status(answer.members()));
             }
-        } catch (PeerClient.TooOld | PeerClient.Refused e) {
-            // They run a release without alarms.
         } catch (IOException e) {
             err.println("peer: " + e.getMessage());
             failure = e;

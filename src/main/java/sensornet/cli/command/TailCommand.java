@@ -201,7 +201,7 @@ public final class TailCommand implements Subcommand {
                     known.addAll(client.sensorsLike(UserText.composed(word)));
                 }
                 return NamedSensors.ids(typed, known, text -> tell(err, text));
-            } catch (PeerClient.TooOld | PeerClient.Refused withoutNames) {
+            } catch (PeerClient.Refused withoutNames) {
                 return NamedSensors.ids(typed, List.of(), text -> { });
             } catch (IOException e) {
                 if (!follows) {

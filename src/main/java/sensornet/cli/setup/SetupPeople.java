@@ -70,7 +70,7 @@ record SetupPeople(HostOptions options, Prompter prompter) {
             }
             return peer.get().get("/people", answer -> answer.text("obstacle").isEmpty() ? answer.texts("bases") : List.of());
         } catch (IOException e) {
-            return List.of(); // The peer may run an older release that has no /people route.
+            return List.of(); // The peer may still be starting.
         }
     }
 

@@ -46,7 +46,7 @@ final class ImportUpkeep implements Logbook.Listener {
         }
     }
 
-    /** Compacts old imports if due. Call it before declaring an import, so that hosts on 0.4.0 still see the new import as the last. */
+    /** Compacts old imports if due. Call it before declaring an import, which must remain the last one. */
     synchronized void fold() {
         append(() -> old.fold(wallClock.getAsLong()));
     }

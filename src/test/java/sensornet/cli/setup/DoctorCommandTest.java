@@ -85,7 +85,7 @@ class DoctorCommandTest {
 
     private static int exitCodeWithMailOn(String... hosts) {
         AlarmStatus.Channel mail = new AlarmStatus.Channel("mail", "mail", List.of(hosts));
-        AlarmStatus alarms = new AlarmStatus(List.of(), List.of(mail), List.of(), false, List.of());
+        AlarmStatus alarms = new AlarmStatus(List.of(), List.of(mail), false, List.of());
         List<Finding> found = ChannelFindings.withDifferences(new FindingList(List.of()), List.of("a", "b", "c"), alarms).all();
         assertEquals(1, found.size());
         return DoctorCommand.exitCode(found);
