@@ -17,6 +17,7 @@ import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
 import sensornet.store.RealDisk;
 import sensornet.store.Store;
+import sensornet.store.Stores;
 
 /**
  * How much disk a long history takes, and how long a start with it: ten sensors at three hosts, a reading every 15 s from each,
@@ -55,19 +56,19 @@ public final class LongHistory {
     }
 
     private void write(Path directory, long rows) throws IOException {
-        Store store = new Store(new RealDisk(directory), true, false);
-        if (store.open().log().last() == 0) {
+        Store store = Stores.on(new RealDisk(directory), true, false);
+        if (store.open(0).log().last() == 0) {
             store.execute(new StoreOp.Mark(new ViewMark(new ViewId(1, HOSTS[0]), 1)), null);
             for (long seq = 1; seq <= rows; seq++) {
-                store.execute(new StoreOp.Append(reading(seq)), null);
+                store.execute(new StoreOp.Append(reading(seq), false), null);
                 if (seq % BATCH == 0 || seq == rows) {
                     store.execute(new StoreOp.Commit(seq), null);
                     store.sync();
-                    store.deliver(BATCH);
+                    Stores.deliver(store, BATCH);
                 }
             }
         }
-        while (store.deliver(32_768)) {
+        while (Stores.deliver(store, 32_768)) {
             // until everything old is sealed
         }
         store.close();
@@ -87,7 +88,7 @@ public final class LongHistory {
         System.out.printf(Locale.ROOT, "written in %.1f s; CSV %.0f MB, sealed %.3f and growing journal %.3f of that%n",
                 (System.nanoTime() - began) / 1e9, csv / 1e6, size(directory, "sealed-.*") / csv, size(directory, "journal") / csv);
         began = System.nanoTime();
-        Recovered found = new Store(new RealDisk(directory), true, false).open();
+        Recovered found = Stores.on(new RealDisk(directory), true, false).open(0);
         System.out.printf(Locale.ROOT, "opened in %.2f s: %d entries%n", (System.nanoTime() - began) / 1e9, found.log().last());
     }
 }

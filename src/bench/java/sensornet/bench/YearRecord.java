@@ -20,6 +20,7 @@ import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
 import sensornet.store.RealDisk;
 import sensornet.store.Store;
+import sensornet.store.Stores;
 
 /**
  * The data directory of one of three hosts that have recorded 20 sensors each minute, the same in every run. The readings came one by one.
@@ -64,8 +65,8 @@ final class YearRecord {
 
     private static void generate(Path directory, Instant start, int minutes, Order order) throws IOException {
         AtomicLong nanos = new AtomicLong(); // by the real clock this is a flood, and nothing would be compressed
-        Store store = new Store(new RealDisk(Files.createDirectories(directory)), true, false, nanos::get, System::currentTimeMillis);
-        store.open();
+        Store store = new Store(new RealDisk(Files.createDirectories(directory)), true, false, nanos::get, System::currentTimeMillis, null);
+        store.open(0);
         store.execute(new StoreOp.Mark(new ViewMark(new ViewId(1, HOSTS.get(0)), 1)), null);
         Random random = new Random(1);
         long[] sent = new long[HOSTS.size()];
@@ -75,13 +76,13 @@ final class YearRecord {
             for (int sensor = 0; sensor < SENSORS.size(); sensor++) {
                 int host = order.host(sensor, ++last);
                 Run run = new Run(HOSTS.get(host), ++sent[host], 1, reading(sensor, time, random));
-                store.execute(new StoreOp.Append(new Entries(last, run)), null);
+                store.execute(new StoreOp.Append(new Entries(last, run), false), null);
             }
             if (minute % MINUTES_AT_ONCE == 0 || minute == minutes - 1) {
                 store.execute(new StoreOp.Commit(last), null);
                 store.sync();
                 nanos.addAndGet(1_000_000_000);
-                while (store.deliver(Short.MAX_VALUE)) {
+                while (Stores.deliver(store, Short.MAX_VALUE)) {
                     continue; // sealing all at the end would leave a shorter growing file than a real host has
                 }
             }

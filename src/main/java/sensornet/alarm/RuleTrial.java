@@ -55,15 +55,11 @@ public final class RuleTrial {
     }
 
     /**
-     * Tests the rule against the readings since {@code from}, in milliseconds since 1970.
+     * Tests the rule against the readings since {@code from}, in milliseconds since 1970. The group's other rules are needed because they
+     * affect each sensor's silence limit.
      *
      * @throws java.io.UncheckedIOException if the history cannot be read
      */
-    public static Result run(Rule typed, long from, Lookback lookback, Now now) throws RuleException {
-        return run(typed, List.of(), from, lookback, now);
-    }
-
-    /** Tests the rule against the history. The group's other rules are needed because they affect each sensor's silence limit. */
     public static Result run(Rule typed, List<Rule> others, long from, Lookback lookback, Now now) throws RuleException {
         RuleSubjects subjects = new RuleSubjects(lookback);
         Rule rule = subjects.withWholeName(typed);

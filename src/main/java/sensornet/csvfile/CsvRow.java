@@ -71,7 +71,7 @@ public final class CsvRow {
 
     /** A copy to keep; only of a row that has values. */
     public StoredRow stored() {
-        return new StoredRow(sequence(), text(1), text(CsvHeader.SENSOR),
+        return new StoredRow(sequence(), text(1),
                 IntStream.range(CsvHeader.BEFORE_VALUES, fields).mapToObj(this::text).toList());
     }
 

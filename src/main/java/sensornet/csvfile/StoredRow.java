@@ -8,7 +8,7 @@ import java.util.List;
  * @param timestamp the timestamp as written in the file
  * @param values the text of each quantity's value, in column order; an empty string where the reading has no value
  */
-public record StoredRow(long sequence, String timestamp, String sensor, List<String> values) {
+public record StoredRow(long sequence, String timestamp, List<String> values) {
     public StoredRow {
         values = List.copyOf(values);
     }

@@ -64,10 +64,6 @@ final class UploadParser {
     private long omittedBefore;
     private volatile long omitted;
 
-    UploadParser(ListenSettings settings, Clock clock, FormerIds former) {
-        this(settings, clock, former, count -> { });
-    }
-
     /** @param stamped receives the number of a request's readings that were timestamped from {@code clock}, unless it is 0 */
     UploadParser(ListenSettings settings, Clock clock, FormerIds former, IntConsumer stamped) {
         this.stamped = stamped;

@@ -64,10 +64,6 @@ public record Edit(Action action, String kind, String key, Map<String, String> f
         return new Edit(Action.REMOVE, kind, key, fields);
     }
 
-    public static Edit log(String kind, String key, Map<String, String> fields) {
-        return new Edit(Action.LOG, kind, key, fields);
-    }
-
     private static void checkName(String name) {
         boolean valid = !name.isEmpty() && name.length() <= MAX_NAME;
         for (int i = 0; valid && i < name.length(); i++) { // A regex would be slow: every event is checked at startup.

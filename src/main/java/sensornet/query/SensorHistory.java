@@ -93,12 +93,10 @@ public final class SensorHistory implements AutoCloseable {
     private final Map<String, Long> lengths = new HashMap<>();
     private volatile Thread thread;
 
-    /** @param directory of the peer's data */
-    public SensorHistory(Path directory) {
-        this(directory, sensor -> RowMask.NONE);
-    }
-
-    /** @param masks for each sensor, the rows that no answer includes */
+    /**
+     * @param directory of the peer's data
+     * @param masks for each sensor, the rows that no answer includes
+     */
     public SensorHistory(Path directory, Function<String, RowMask> masks) {
         this.masks = masks;
         this.directory = directory;
@@ -107,12 +105,11 @@ public final class SensorHistory implements AutoCloseable {
         }
     }
 
-    /** Begins to keep the indexes up to date. */
-    public void start() {
-        start(null);
-    }
-
-    /** @param feed tells when the files have changed, so that an idle peer does not look at them; null to look every few seconds */
+    /**
+     * Begins to keep the indexes up to date.
+     *
+     * @param feed tells when the files have changed, so that an idle peer does not look at them; null to look every few seconds
+     */
     public void start(RecordFeed feed) {
         thread = Threads.start("history", () -> keepUp(feed));
         thread.setPriority(Thread.MIN_PRIORITY);
@@ -126,19 +123,14 @@ public final class SensorHistory implements AutoCloseable {
     }
 
     /**
-     * Answers a question. An answer has {@code points} parts, or fewer if they would be shorter than a millisecond. It is empty if
-     * the question has no times and there are no readings to take them from.
+     * Answers a question for the rows of a selection, whatever sensor the question names. An answer has {@code points} parts, or fewer if
+     * they would be shorter than a millisecond. It is empty if the question has no times and there are no readings to take them from.
      *
      * @param waitMs how long to work on an index that is not ready
      * @throws NoSuchFileException the sensor has no readings
      * @throws NoSuchQuantity see there
      * @throws NotReady see there
      */
-    public void ask(Question question, long waitMs, Sink sink) throws IOException {
-        ask(question, Selection.of(question.sensor()), waitMs, sink);
-    }
-
-    /** The same for the rows of a selection, whatever sensor the question names. */
     public void ask(Question question, Selection selection, long waitMs, Sink sink) throws IOException {
         long deadline = System.nanoTime() + waitMs * 1_000_000; // also of those that wait for another question
         boolean isWhole = question.quantity() != null && question.from() != null && question.to() != null;
@@ -182,7 +174,7 @@ public final class SensorHistory implements AutoCloseable {
     }
 
     /**
-     * Answers for several quantities of a sensor, which costs little more than for one.
+     * Answers for several quantities of a selection, which costs little more than for one.
      *
      * @param quantities those that the sensor does not have are left out
      * @param from milliseconds since 1970
@@ -192,12 +184,6 @@ public final class SensorHistory implements AutoCloseable {
      * @throws NoSuchFileException the sensor has no readings
      * @throws NotReady see there
      */
-    public Map<String, Consumer<Sink>> askAll(String sensor, Set<String> quantities, long from, long to, int points, long deadline)
-            throws IOException {
-        return askAll(Selection.of(sensor), quantities, from, to, points, deadline);
-    }
-
-    /** The same for the rows of a selection. */
     public Map<String, Consumer<Sink>> askAll(Selection selection, Set<String> quantities, long from, long to, int points, long deadline)
             throws IOException {
         Map<String, Buckets> merged = new LinkedHashMap<>();

@@ -1,6 +1,5 @@
 package sensornet.submit;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,7 +8,6 @@ import sensornet.feed.CommittedReading;
 import sensornet.feed.CommittedReading.Value;
 import sensornet.payload.Payload;
 import sensornet.payload.Times;
-import sensornet.sensor.source.Reading;
 
 /** A batch of validated readings in wire format. Immutable. */
 public final class ReadingBatch {
@@ -66,17 +64,6 @@ public final class ReadingBatch {
      */
     public static ReadingBatch parse(byte[] payloads) {
         return new ReadingBatch(payloads);
-    }
-
-    public static ReadingBatch of(List<Reading> readings) {
-        ByteArrayOutputStream joined = new ByteArrayOutputStream();
-        for (Reading reading : readings) {
-            if (joined.size() > 0) {
-                joined.write(Payload.SEPARATOR);
-            }
-            joined.writeBytes(reading.payload());
-        }
-        return new ReadingBatch(joined.toByteArray());
     }
 
     public int size() {

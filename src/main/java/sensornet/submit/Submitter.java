@@ -37,14 +37,7 @@ public final class Submitter {
         this.known = known;
     }
 
-    /** Submits every reading, without checking for duplicates. */
-    public Submitted submit(ReadingBatch batch, Duration timeout) throws InterruptedException {
-        Attempt attempt = new Attempt(timeout);
-        attempt.put(batch, index -> true);
-        return attempt.confirm();
-    }
-
-    /** Like {@link #submit}, but takes payloads that the caller has already validated and joined by {@code ;}. */
+    /** Submits every reading, without checking for duplicates. The caller has validated the payloads, and joined them by {@code ;}. */
     public Submitted submitChecked(byte[] payloads, Duration timeout) throws InterruptedException {
         Attempt attempt = new Attempt(timeout);
         attempt.put(payloads);

@@ -72,12 +72,12 @@ class AcknowledgedAlarmTest extends FreezerScenario {
 
     @Test
     void acknowledgementCoversTheLastNotifiedValueAndWarnsIfTheCurrentOneIsWorse() throws RuleException {
-        g.ask((desk, now) -> desk.snooze("freezer", "1h", now)); // or else the worse value would be in a message
+        g.ask((desk, now) -> desk.snooze("freezer", "1h", "", now)); // or else the worse value would be in a message
         assertReadingSendsNothing(6);
         assertEquals("Acknowledged: freezer is at 6 °C, above -15 °C since 03:00\nWarning: you last saw the sensor at -14 °C."
                 + " The value is worse now, so a new alarm will be raised.",
-                g.ask((desk, now) -> desk.acknowledge("freezer", "", now)));
-        g.ask((desk, now) -> desk.snooze("freezer", "0", now));
+                g.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now)));
+        g.ask((desk, now) -> desk.snooze("freezer", "0", "", now));
         assertSentStates("cleared", "raised");
         assertLastMessageContains("is at 6 °C, above -15 °C since 03:00; it was acknowledged at -14 °C");
         assertReadingSendsNothing(15);
@@ -90,7 +90,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     void acknowledgementOfADisplayedValueMeasuresWorseningFromThatValue() throws RuleException {
         assertReadingSendsNothing(-10);
         g.ask((desk, now) -> desk.acknowledge("freezer", "", -10.5, now));
-        g.ask((desk, now) -> desk.acknowledge("freezer", "a comment keeps that", now));
+        g.ask((desk, now) -> desk.acknowledge("freezer", "a comment keeps that", Double.NaN, now));
         assertReadingSendsNothing(-6);
         assertNothingSentFor(2 * HOUR);
         assertRaisedAgainAt(-5.5);
@@ -106,7 +106,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
         assertSentStates("raised");
         assertReadingSends(-16, "cleared");
         assertEquals("Acknowledged: freezer was at -14 °C, above -15 °C since 03:00; now it is at -16 °C",
-                g.ask((desk, now) -> desk.acknowledge("freezer", "", now)));
+                g.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now)));
         assertReadingSends(-9, "raised", "cleared", "raised");
     }
 
@@ -144,7 +144,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
         g.reports("vat", 4);
         g.add("vat above -15 for 20m");
         assertSentOnlyAfter(20 * MINUTE, "raised");
-        g.ask((desk, now) -> desk.acknowledge("*", "", now));
+        g.ask((desk, now) -> desk.acknowledge("*", "", Double.NaN, now));
         for (double value : List.of(-14.0, 3.0, -14.0)) {
             g.reports("vat", value);
             assertNothingSentFor(15 * MINUTE);
@@ -161,7 +161,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
             double worse) throws RuleException {
         g.reports("c", "vat", quantity, seen);
         g.add("vat " + quantity + " " + condition);
-        g.ask((desk, now) -> desk.acknowledge("vat", "", now));
+        g.ask((desk, now) -> desk.acknowledge("vat", "", Double.NaN, now));
         g.run(10 * SECOND);
         g.reports("c", "vat", quantity, near);
         assertSentStates("raised");
@@ -184,14 +184,14 @@ class AcknowledgedAlarmTest extends FreezerScenario {
     @Test
     void acknowledgedAlarmIsRaisedAgainWhenALaterSnoozeExpires() throws RuleException {
         acknowledge();
-        g.ask((desk, now) -> desk.snooze("freezer", "20m", now));
+        g.ask((desk, now) -> desk.snooze("freezer", "20m", "", now));
         assertSentOnlyAfter(20 * MINUTE, "cleared", "raised");
         assertEquals(List.of(), g.member("a").logbook.all(AlarmBook.SNOOZE));
     }
 
     @Test
     void snoozingOneAlarmDoesNotSuppressOtherAlarmsOfTheSensor() throws RuleException {
-        g.ask((desk, now) -> desk.snooze(last().alarm(), "1d", now));
+        g.ask((desk, now) -> desk.snooze(last().alarm(), "1d", "", now));
         assertNothingSentFor(2 * HOUR);
         g.add("freezer above -10");
         assertReadingSends(-9, "raised");
@@ -228,9 +228,9 @@ class AcknowledgedAlarmTest extends FreezerScenario {
         assertReadingSends(-20, "cleared");
         g.run(HOUR);
         assertThrows(RuleException.class, this::acknowledge);
-        g.ask((desk, now) -> desk.acknowledge("freezer", "stock \u202echecked", now));
+        g.ask((desk, now) -> desk.acknowledge("freezer", "stock \u202echecked", Double.NaN, now));
         assertEquals("stock checked",
-                AlarmRecords.history(g.member("b").logbook, alarm -> true, 9).get(0).acknowledgements().get(0).comment());
+                AlarmRecords.outlines(g.member("b").logbook, alarm -> true, 9, any -> true).get(0).acknowledgements().get(0).comment());
         assertReadingSends(-14, "raised");
         assertNull(g.board("b").alarms().get(0).acknowledgement());
     }
@@ -241,7 +241,7 @@ class AcknowledgedAlarmTest extends FreezerScenario {
         g.add("tank level_pct outside 10..80");
         g.run(MINUTE);
         assertSentStates("raised");
-        g.ask((desk, now) -> desk.acknowledge("tank", "", now));
+        g.ask((desk, now) -> desk.acknowledge("tank", "", Double.NaN, now));
         g.reports("c", "tank", "level_pct", 90);
         g.run(MINUTE);
         assertSentStates("cleared", "raised");

@@ -68,17 +68,18 @@ class AlarmDeskTest {
     void unknownNameInACommandIsRefusedAndTheClosestMatchSuggested() throws RuleException {
         g.reports("freezer", 0);
         g.reports("c", "tank", "level_pct", 50);
-        assertRefused("no sensor matches frezer*: did you mean freezer?", (desk, now) -> desk.add("frezer* above 5", now));
-        assertRefused("tank has no level: did you mean level_pct?", (desk, now) -> desk.add("tank level below 5", now));
-        assertRefused("tank has no temperature_c: did you mean level_pct?", (desk, now) -> desk.add("tank below 5", now));
-        assertRefused("no host matches pi: did you mean pi1?", (desk, now) -> desk.add("host pi missing", now));
+        assertRefused("no sensor matches frezer*: did you mean freezer?", (desk, now) -> desk.put(null, "frezer* above 5", null, now));
+        assertRefused("tank has no level: did you mean level_pct?", (desk, now) -> desk.put(null, "tank level below 5", null, now));
+        assertRefused("tank has no temperature_c: did you mean level_pct?", (desk, now) -> desk.put(null, "tank below 5", null, now));
+        assertRefused("no host matches pi: did you mean pi1?", (desk, now) -> desk.put(null, "host pi missing", null, now));
         assertRefused("no host has a channel named opps: did you mean ops? Otherwise start a peer with --notify opps=URL",
-                (desk, now) -> desk.add("freezer above 5 to opps", now));
+                (desk, now) -> desk.put(null, "freezer above 5 to opps", null, now));
         assertRefused("no host matches pi2: did you mean pi1?", (desk, now) -> desk.retire("pi2", false, now));
-        assertRefused("no sensor or host matches tnk: did you mean tank?", (desk, now) -> desk.snooze("tnk", "1h", now));
-        assertRefused("no alarm is open for freezer: the group has no open alarms", (desk, now) -> desk.acknowledge("freezer", "", now));
+        assertRefused("no sensor or host matches tnk: did you mean tank?", (desk, now) -> desk.snooze("tnk", "1h", "", now));
+        assertRefused("no alarm is open for freezer: the group has no open alarms",
+                (desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now));
         g.add("freezer above -15");
-        assertRefused("no alarm is open for freezr: did you mean freezer?", (desk, now) -> desk.acknowledge("freezr", "", now));
+        assertRefused("no alarm is open for freezr: did you mean freezer?", (desk, now) -> desk.acknowledge("freezr", "", Double.NaN, now));
         assertRefused("the group has no rule 'freezer above -16': did you mean 'freezer above -15'?",
                 (desk, now) -> desk.remove("freezer above -16", now));
         assertRefused("there is no rule 2 (the group has 1): see peer alarm list", (desk, now) -> desk.remove("2", now));
@@ -91,8 +92,6 @@ class AlarmDeskTest {
         g.add("freezer temperature above 41F for 1m");
         List<Rule> rules = AlarmRecords.rules(g.member("pi1").logbook);
         assertEquals(List.of("freezer above 5 for 60s"), rules.stream().map(Rule::text).toList());
-        assertEquals(rules, AlarmRecords.limits(rules, "freezer", Rule.TEMPERATURE, SensorNames.IDS));
-        assertEquals(List.of(), AlarmRecords.limits(rules, "freezer", "humidity_pct", SensorNames.IDS));
     }
 
     @Test
@@ -124,7 +123,7 @@ class AlarmDeskTest {
     }
 
     private List<RuleTrial.Ring> trial(String rule) throws RuleException {
-        return RuleTrial.run(RuleParser.parse(rule), BEGIN - 30 * 24 * HOUR, g.lookback("c"), g.member("c").now()).rings();
+        return RuleTrial.run(RuleParser.parse(rule), List.of(), BEGIN - 30 * 24 * HOUR, g.lookback("c"), g.member("c").now()).rings();
     }
 
     @Test
@@ -186,7 +185,7 @@ class AlarmDeskTest {
         g.member("c").logbook.append("anna", GroupSetting.UNIT.edit("F"));
         g.reports("fridge", 7.78);
         assertRefused("the group shows °F, so a temperature needs its unit: write 'fridge above 46F' or 'fridge above 46C'",
-                (desk, now) -> desk.add("fridge above 46", now));
+                (desk, now) -> desk.put(null, "fridge above 46", null, now));
         g.ask((desk, now) -> desk.put(null, "fridge outside 36..46 for 20m", TemperatureScale.F, now));
         for (int minute = -30; minute <= 21; minute++) {
             g.reports("fridge", 7.78 + Math.max(0, minute) / 12.0);

@@ -245,7 +245,7 @@ final class AlarmGroup {
     }
 
     String add(String rule) throws RuleException {
-        return ask((desk, now) -> desk.add(rule, now));
+        return ask((desk, now) -> desk.put(null, rule, null, now));
     }
 
     AlarmBoard board(String host) {

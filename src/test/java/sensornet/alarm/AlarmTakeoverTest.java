@@ -84,7 +84,7 @@ class AlarmTakeoverTest extends FreezerScenario {
         g.reports("freezer", -10);
         g.kill("a");
         assertSentOnlyAfter(20 * SECOND, "raised");
-        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now));
         g.freeze("b", "c");
         g.start("a");
         g.run(8 * SECOND);
@@ -119,7 +119,7 @@ class AlarmTakeoverTest extends FreezerScenario {
             assertEquals(1, other.news().size());
             other.run(SECOND);
             assertEquals(1, other.news().size());
-            other.ask("c", (desk, now) -> desk.snooze("freezer", "2h", now));
+            other.ask("c", (desk, now) -> desk.snooze("freezer", "2h", "", now));
             other.run(2 * HOUR - SECOND);
             assertEquals(List.of(), other.news());
             other.reports("freezer", -20);

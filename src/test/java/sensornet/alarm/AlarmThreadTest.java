@@ -29,7 +29,7 @@ class AlarmThreadTest {
         try (AlarmThread thread = new AlarmThread(watcher, () -> {
             obstacle.acquireUninterruptibly();
             obstacle.release();
-        })) {
+        }, () -> false)) {
             thread.start();
             for (int i = 0; i < 3; i++) {
                 Await.until("it has stepped", thread::makesProgress);
@@ -50,7 +50,7 @@ class AlarmThreadTest {
             throw new IllegalStateException("broken");
         });
         Semaphore steps = new Semaphore(0);
-        try (AlarmThread thread = new AlarmThread(watcher, steps::release)) {
+        try (AlarmThread thread = new AlarmThread(watcher, steps::release, () -> false)) {
             thread.start();
             Await.until("it has tried", steps::tryAcquire);
             assertFalse(thread.makesProgress());
@@ -84,7 +84,7 @@ class AlarmThreadTest {
     @Test
     void incomingReadingDoesNotBlockWhileARequestHoldsTheAlarmLock() {
         AlarmWatcher watcher = watcher(Set::of);
-        AlarmThread thread = new AlarmThread(watcher, () -> { });
+        AlarmThread thread = new AlarmThread(watcher, () -> { }, () -> false);
         MemoryReadings record = new MemoryReadings();
         long begun = thread.now().wall();
         Now later = new Now(Spans.HOUR, begun + Spans.HOUR);
@@ -114,7 +114,7 @@ class AlarmThreadTest {
             }
             return Set.of();
         });
-        try (AlarmThread thread = new AlarmThread(watcher, () -> { })) {
+        try (AlarmThread thread = new AlarmThread(watcher, () -> { }, () -> false)) {
             thread.start();
             Await.until("a step has failed", () -> thread.lastFailure() != null);
             assertThat(thread.lastFailure()).isEqualTo("alarms are delayed: the logbook is full");

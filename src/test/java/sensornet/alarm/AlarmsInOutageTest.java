@@ -42,7 +42,7 @@ class AlarmsInOutageTest extends OutageScenario {
         g.stops("freezer-c");
         dropWifiOfC();
         g.run(20 * MINUTE);
-        g.ask((desk, now) -> desk.acknowledge("c", "", now));
+        g.ask((desk, now) -> desk.acknowledge("c", "", Double.NaN, now));
     }
 
     private void assertOneAlarmAndItsEndSentTo(String channel) {
@@ -56,7 +56,7 @@ class AlarmsInOutageTest extends OutageScenario {
     @CsvSource({"true, abc", "false, abc", "true, cab", "false, cab"})
     void acknowledgedSilenceAlarmIsNotSentAgainWhenItsHostReconnects(boolean sensorReturnsFirst, String order) throws RuleException {
         silenceHostAndSensor();
-        g.ask((desk, now) -> desk.acknowledge("freezer-c", "", now));
+        g.ask((desk, now) -> desk.acknowledge("freezer-c", "", Double.NaN, now));
         if (sensorReturnsFirst) {
             reads("c", -20);
         }
@@ -100,7 +100,7 @@ class AlarmsInOutageTest extends OutageScenario {
         reads("a", -5);
         g.run(3 * MINUTE);
         dropWifiOfC();
-        g.ask((desk, now) -> desk.acknowledge("freezer-a", "", now));
+        g.ask((desk, now) -> desk.acknowledge("freezer-a", "", Double.NaN, now));
         reads("a", -20);
         g.run(28 * MINUTE + 20 * SECOND);
         heal(19 * SECOND, "abc");
@@ -131,7 +131,7 @@ class AlarmsInOutageTest extends OutageScenario {
         List<Phones.Message> loud = phones.read(OWNER).stream().filter(Phones.Message::isLoud).toList();
         assertEquals(1, loud.size(), loud::toString);
         String id = loud.get(0).notices().stream().filter(notice -> notice.sensor().equals("freezer-b")).findFirst().orElseThrow().alarm();
-        g.ask((desk, now) -> desk.acknowledge(id, "", now));
+        g.ask((desk, now) -> desk.acknowledge(id, "", Double.NaN, now));
         g.run(40 * MINUTE);
         assertNothingSentTo(DEPUTY);
         reads("b", -20);

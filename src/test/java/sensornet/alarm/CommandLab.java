@@ -27,7 +27,7 @@ final class CommandLab {
     String terminal = "lab2";
 
     CommandLab() {
-        group.namesIn = logbook -> LiveCatalog.following(logbook, stopped -> { });
+        group.namesIn = logbook -> LiveCatalog.following(logbook, stopped -> { }, null);
         group.start("lab1", "lab2");
         PROBES.forEach(probe -> reads(probe, COLD));
         group.run(30 * SECOND);
@@ -67,7 +67,7 @@ final class CommandLab {
     }
 
     String add(String rule) {
-        return alarm((desk, now) -> desk.add(rule, now));
+        return alarm((desk, now) -> desk.put(null, rule, null, now));
     }
 
     String edit(String rule, String to) {
@@ -83,7 +83,7 @@ final class CommandLab {
     }
 
     String snooze(String subject, String length) {
-        return alarm((desk, now) -> desk.snooze(subject, length, now));
+        return alarm((desk, now) -> desk.snooze(subject, length, "", now));
     }
 
     String snoozeFromMenu(String sensor) {

@@ -45,7 +45,7 @@ class CrowdedAlarmTest {
         g.add("s1* above -15");
         allReport(3, 12);
         assertEquals(Assessment.MAX_OPEN, told(Notice.State.RAISED));
-        g.ask((desk, now) -> desk.acknowledge("s*", "", now));
+        g.ask((desk, now) -> desk.acknowledge("s*", "", Double.NaN, now));
         allReport(-20, 12);
         assertEquals(Assessment.MAX_OPEN, told(Notice.State.CLEARED));
     }

@@ -240,7 +240,7 @@ class DefrostMishapTest extends DefrostScenario {
     void probeThatFailsWhileWarmDoesNotProlongADefrost(boolean watcherHangs) throws RuleException {
         pair();
         defrost("freezer", "24h");
-        g.ask((desk, now) -> desk.snooze("free*", "3h", now)); // Without any message, the end itself has to be taken over.
+        g.ask((desk, now) -> desk.snooze("free*", "3h", "", now)); // Without any message, the end itself has to be taken over.
         second(15);
         reads(15, HOUR);
         g.stops("second");
@@ -308,12 +308,12 @@ class DefrostMishapTest extends DefrostScenario {
     @ParameterizedTest
     @CsvSource({"true, false", "false, false", "true, true", "false, true"})
     void alarmAcknowledgedDuringASnoozeIsStillSentAndEscalatedAfterIt(boolean isDefrost, boolean isEndedByHand) throws RuleException {
-        g.ask((desk, now) -> isDefrost ? desk.defrost("freezer", "2h", "", now) : desk.snooze("freezer", "2h", now));
+        g.ask((desk, now) -> isDefrost ? desk.defrost("freezer", "2h", "", now) : desk.snooze("freezer", "2h", "", now));
         reads(15, HOUR);
-        assertThat(g.ask((desk, now) -> desk.acknowledge("freezer", "", now)))
+        assertThat(g.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now)))
                 .endsWith("\nWarning: if the problem remains when the snooze ends, the alarm needs a new acknowledgement.");
         if (isEndedByHand) {
-            g.ask((desk, now) -> desk.snooze("freezer", "0", now));
+            g.ask((desk, now) -> desk.snooze("freezer", "0", "", now));
         } else {
             g.run(HOUR);
         }
@@ -332,7 +332,7 @@ class DefrostMishapTest extends DefrostScenario {
             defrost("freezer", "2h");
         }
         reads(-10, MINUTE);
-        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now));
         if (isSnoozed) {
             defrost("freezer", "0");
         }
@@ -344,7 +344,7 @@ class DefrostMishapTest extends DefrostScenario {
     void alarmSentBeforeADefrostStaysAcknowledgedAfterIt() throws RuleException {
         reads(15, 11 * MINUTE);
         defrost("freezer", "2h");
-        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now));
         g.run(MINUTE);
         told.clear();
         g.run(4 * HOUR);

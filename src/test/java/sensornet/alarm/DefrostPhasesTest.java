@@ -90,7 +90,7 @@ class DefrostPhasesTest extends DefrostScenario {
     @Test
     void plainSnoozeSuppressesAlarmsThroughoutAnIncubatorsHeatCycle() throws RuleException {
         useRules(37, "freezer outside 36..38 for 10m");
-        g.ask((desk, now) -> desk.snooze("freezer", "8h", now));
+        g.ask((desk, now) -> desk.snooze("freezer", "8h", "", now));
         reads(30, 15 * MINUTE);
         reads(90, 4 * HOUR);
         reads(30, HOUR);
@@ -106,7 +106,7 @@ class DefrostPhasesTest extends DefrostScenario {
             reads(-20, HOUR);
         }
         assertSnoozed("freezer");
-        g.ask((desk, now) -> desk.snooze("freezer", "0", now));
+        g.ask((desk, now) -> desk.snooze("freezer", "0", "", now));
         reads(-5, 10 * MINUTE);
         assertSent("phone: raised", "siren: raised");
     }

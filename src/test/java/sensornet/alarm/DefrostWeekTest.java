@@ -57,7 +57,7 @@ class DefrostWeekTest {
             service(mishap);
             assertEquals(List.of(), phones.texts(Phones.OWNER), context);
             if (mishap == Mishap.STAYS_WARM) {
-                g.ask((desk, now) -> desk.acknowledge("fridge", "", now));
+                g.ask((desk, now) -> desk.acknowledge("fridge", "", Double.NaN, now));
                 awaitAlarm(WARM, 13 * 60);
             } else {
                 coolAndFail(mishap);
@@ -105,7 +105,7 @@ class DefrostWeekTest {
         pass(random.nextInt(8, 60) + (heldNoAlarm && !isFrost ? 115 : 0));
         if (mishap == Mishap.LOST_CABLE || mishap == Mishap.STAYS_DAMP) {
             assertNotEquals(List.of(), phones.texts(Phones.OWNER), context);
-            g.ask((desk, now) -> desk.acknowledge("fridge", "", now));
+            g.ask((desk, now) -> desk.acknowledge("fridge", "", Double.NaN, now));
             pass(1);
         } else {
             assertEquals(List.of(), phones.texts(Phones.OWNER), context);

@@ -28,7 +28,7 @@ abstract class FreezerScenario {
     }
 
     void acknowledge() throws RuleException {
-        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now));
     }
 
     void restartAll() {

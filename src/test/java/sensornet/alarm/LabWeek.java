@@ -77,7 +77,7 @@ final class LabWeek {
         g.start("a", "b", "c");
         drills.schedule(g.member("a"), now());
         pass(kind == Kind.RADIOS ? HOUR : 4 * HOUR); // the pace of hourly uploads takes longer to show
-        rules.forEach(rule -> ask((desk, now) -> desk.add(rule, now)));
+        rules.forEach(rule -> ask((desk, now) -> desk.put(null, rule, null, now)));
         for (int shift = 0; shift < SHIFTS; shift++) {
             long end = now() + SHIFT;
             changePeople();
@@ -146,11 +146,11 @@ final class LabWeek {
                 ask((desk, now) -> desk.defrost(sensor, "4h", "", now));
                 defrosts.put(sensor, now());
             } else if (draw == 0) {
-                ask((desk, now) -> desk.snooze(sensor, "1h", now));
+                ask((desk, now) -> desk.snooze(sensor, "1h", "", now));
                 course.snoozes().add(new Interval(now(), now() + HOUR));
             } else if (g.board("a").alarms().stream().map(open -> open.alarm().source())
                     .anyMatch(source -> source.sensor().equals(sensor) && isLimit(source.rule()))) {
-                ask((desk, now) -> desk.acknowledge(sensor, "", now));
+                ask((desk, now) -> desk.acknowledge(sensor, "", Double.NaN, now));
                 course.acks().add(now());
             }
         }
@@ -160,7 +160,7 @@ final class LabWeek {
         while (!isDisturbed && !untapped.isEmpty() && untapped.peek().time() + REACTION <= now()) {
             Heard message = untapped.remove();
             if (g.board("a").alarms().stream().anyMatch(open -> open.alarm().id().equals(message.alarm()))) {
-                ask((desk, now) -> desk.acknowledge(message.alarm(), "", now));
+                ask((desk, now) -> desk.acknowledge(message.alarm(), "", Double.NaN, now));
                 record.courses().stream().filter(course -> message.isOfRule() && course.device().sensor().equals(message.about()))
                         .forEach(course -> course.acks().add(now()));
             }

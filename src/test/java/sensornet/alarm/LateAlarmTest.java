@@ -67,7 +67,7 @@ class LateAlarmTest extends FreezerScenario {
     @Test
     void lateUploadRaisesAnAlarmForAThawBeforeASnoozeButNotForAThawDuringIt() throws RuleException {
         offlineForAnHour();
-        g.ask((desk, now) -> desk.snooze("freezer", "1h", now));
+        g.ask((desk, now) -> desk.snooze("freezer", "1h", "", now));
         g.run(2 * HOUR);
         upload(20 * MINUTE, 3, -20, -20, 9, -20, -20, -20, -20, -20);
         g.run(MINUTE);

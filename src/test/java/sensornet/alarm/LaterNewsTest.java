@@ -113,7 +113,7 @@ class LaterNewsTest {
         online(10 * MINUTE, -8);
         online(10 * MINUTE, -7);
         if (isAcknowledged) {
-            g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+            g.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now));
         }
         online(5 * MINUTE, 5);
         assertEquals(3, rings().size());
@@ -139,7 +139,7 @@ class LaterNewsTest {
     void worseBufferedValuesUploadedAfterAnAcknowledgedAlarmHasClearedRaiseANewAlarm() throws RuleException {
         watch();
         online(HOUR, -13);
-        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now));
         offline(2 * HOUR, 8);
         List<Row> backlog = List.copyOf(buffer);
         buffer.clear();
@@ -171,7 +171,7 @@ class LaterNewsTest {
         online(55 * MINUTE, -17);
         online(HOUR, -12);
         assertTold("raised", "is at -12 °C");
-        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now));
         online(90 * MINUTE, -17);
         online(24 * HOUR, -10.5);
         assertTold("raised", "is at -10.5 °C");
@@ -187,7 +187,7 @@ class LaterNewsTest {
         online(5 * HOUR, -9);
         online(55 * MINUTE, -18);
         online(HOUR, -12);
-        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now));
         BiConsumer<Long, Double> measure = isUploaded ? this::offline : this::online;
         measure.accept(85 * MINUTE, -18.0);
         measure.accept(10 * MINUTE, -16.0);
@@ -200,7 +200,7 @@ class LaterNewsTest {
     void peakOfABacklogIsReportedAlthoughTwoRelapsesFollow(long relapse, long recovery, long afterUpload) throws RuleException {
         watch();
         online(HOUR, -13);
-        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now));
         offline(3 * HOUR, 8);
         offline(30 * MINUTE, -20);
         offline(relapse * MINUTE, -13);
@@ -305,7 +305,7 @@ class LaterNewsTest {
         g.add("freezer above -15 until -17");
         online(4 * HOUR, -10);
         for (int i = 0; i < 12; i++) {
-            g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+            g.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now));
             online(INTERVAL, -15.1);
             online(2 * INTERVAL, -14.9);
         }

@@ -40,7 +40,7 @@ class LossAlarmTest {
         assertSentWithin(HOUR, "reminder");
         restartWithLoss("2");
         assertSentWithin(MINUTE, "cleared", "raised");
-        g.ask((desk, now) -> desk.acknowledge("group", "", now));
+        g.ask((desk, now) -> desk.acknowledge("group", "", Double.NaN, now));
         assertSentWithin(SECOND, "cleared");
         g.restartAlone("a");
         assertNothingSentFor(5 * MINUTE);

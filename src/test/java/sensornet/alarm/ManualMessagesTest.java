@@ -113,7 +113,7 @@ class ManualMessagesTest {
     }
 
     private void acknowledge() throws RuleException {
-        group.ask((desk, now) -> desk.acknowledge("Freezer 1", "", now));
+        group.ask((desk, now) -> desk.acknowledge("Freezer 1", "", Double.NaN, now));
     }
 
     private void pass(int minutes) {

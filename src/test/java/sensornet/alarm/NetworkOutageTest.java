@@ -27,7 +27,7 @@ class NetworkOutageTest extends OutageScenario {
             + "That leaves 1 sensor unwatched: freezer-c";
 
     private List<AlarmRecords.PastAlarm> history() {
-        return AlarmRecords.history(g.member("a").logbook, alarm -> true, 100);
+        return AlarmRecords.outlines(g.member("a").logbook, alarm -> true, 100, any -> true);
     }
 
     @ParameterizedTest
@@ -336,7 +336,7 @@ class NetworkOutageTest extends OutageScenario {
     void dayOldAlarmReachesANewPhoneInThePastTenseAndANewWebhookInThePresentTense() throws RuleException {
         reads("a", -5);
         g.run(2 * MINUTE);
-        g.ask((desk, now) -> desk.acknowledge("freezer-a", "", now));
+        g.ask((desk, now) -> desk.acknowledge("freezer-a", "", Double.NaN, now));
         g.run(24 * HOUR);
         g.channels = List.of(ChannelSpec.of("new", ChannelSpec.Kind.NTFY, 0), ChannelSpec.of("hook", ChannelSpec.Kind.WEBHOOK, 0));
         g.start("d");

@@ -146,9 +146,9 @@ class NewsTest {
         hours(2, -10, -20);
         g.add("f* above -15");
         g.run(2 * SECOND);
-        g.ask((desk, now) -> desk.acknowledge("f1", "", now));
+        g.ask((desk, now) -> desk.acknowledge("f1", "", Double.NaN, now));
         hours(2, -10, -12);
-        g.ask((desk, now) -> desk.acknowledge("f2", "", now));
+        g.ask((desk, now) -> desk.acknowledge("f2", "", Double.NaN, now));
         hours(23, -11, -12);
         g.freeze("a", "b", "c");
         g.start("a", "b", "c");

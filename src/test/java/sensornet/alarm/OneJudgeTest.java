@@ -147,8 +147,9 @@ class OneJudgeTest extends FreezerScenario {
             minutes(1 + random.nextInt(random.nextBoolean() ? 12 : 90), -20);
         }
         minutes(150, -20);
-        List<RuleTrial.Ring> rings = RuleTrial.run(RuleParser.parse(RULE), BEGIN, g.lookback("a"), g.member("a").now()).rings();
-        List<AlarmRecords.PastAlarm> rang = AlarmRecords.history(g.member("a").logbook, alarm -> alarm.source().rule().equals(RULE), 100)
+        List<RuleTrial.Ring> rings = RuleTrial.run(RuleParser.parse(RULE), List.of(), BEGIN, g.lookback("a"), g.member("a").now()).rings();
+        List<AlarmRecords.PastAlarm> rang = AlarmRecords.outlines(g.member("a").logbook, alarm -> alarm.source().rule().equals(RULE), 100,
+                any -> true)
                 .stream().filter(past -> !past.ending().text().contains("it has got worse")).toList(); // a trial shows each trouble once
         assertTrue(rings.size() > 5, rings::toString);
         assertEquals(rang.stream().map(past -> List.of(past.alarm().since() / SECOND, past.ending().lastedMs() / SECOND,

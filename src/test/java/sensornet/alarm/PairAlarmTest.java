@@ -213,7 +213,7 @@ class PairAlarmTest extends FreezerScenario {
         g.cut(List.of("a", "c"), List.of("b"));
         g.run(3 * MINUTE);
         if (isGivenUp) {
-            g.ask((desk, now) -> desk.acknowledge("b", "", now));
+            g.ask((desk, now) -> desk.acknowledge("b", "", Double.NaN, now));
         }
         g.run(MINUTE);
         reads("p1", -12);
@@ -290,7 +290,7 @@ class PairAlarmTest extends FreezerScenario {
     void acknowledgingAFailedHostMarksItsProbeAsLostAndRetiringTheHostMarksItAsGone() throws RuleException {
         g.kill("b");
         assertSentOnlyAfter(2 * MINUTE, "raised");
-        g.ask((desk, now) -> desk.acknowledge("b", "", now));
+        g.ask((desk, now) -> desk.acknowledge("b", "", Double.NaN, now));
         assertRoles("[LOST, LIVING]");
         g.ask((desk, now) -> desk.retire("b", false, now));
         assertRoles("[GONE, LIVING]");
@@ -305,7 +305,7 @@ class PairAlarmTest extends FreezerScenario {
         g.stops("p1");
         g.run(2 * MINUTE);
         acknowledge();
-        g.ask((desk, now) -> desk.acknowledge("fridge", "", now));
+        g.ask((desk, now) -> desk.acknowledge("fridge", "", Double.NaN, now));
         assertRoles("[SILENT, SILENT, LIVING]");
     }
 

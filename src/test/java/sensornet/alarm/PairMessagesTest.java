@@ -39,7 +39,7 @@ class PairMessagesTest {
     }
 
     private void acknowledge(String subject) throws RuleException {
-        g.ask((desk, now) -> desk.acknowledge(subject, "", now));
+        g.ask((desk, now) -> desk.acknowledge(subject, "", Double.NaN, now));
     }
 
     private void assertMessagesMatch(String channel, String... patterns) {

@@ -175,7 +175,7 @@ class PairWeekTest {
         List<AlarmBoard.Open> open = g.board("a").alarms();
         if (!open.isEmpty()) {
             Alarm alarm = open.get(random.nextInt(open.size())).alarm();
-            note(g.ask((desk, now) -> desk.acknowledge(alarm.id(), "", now)));
+            note(g.ask((desk, now) -> desk.acknowledge(alarm.id(), "", Double.NaN, now)));
             judge.acknowledges(PairJudge.alarm(alarm.source()));
         }
     }

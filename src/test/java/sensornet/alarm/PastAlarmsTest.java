@@ -41,7 +41,7 @@ class PastAlarmsTest {
                 List<PastAlarm> expected = scan(past, wanted, most);
                 for (Logbook logbook : List.of(past, past.indexed)) {
                     List<PastAlarm> outlines = AlarmRecords.outlines(logbook, wanted, most, needed);
-                    assertEquals(expected, AlarmRecords.history(logbook, wanted, most), "seed " + seed);
+                    assertEquals(expected, AlarmRecords.outlines(logbook, wanted, most, any -> true), "seed " + seed);
                     assertEquals(expected.stream().filter(needed).toList(), outlines.stream().filter(needed).toList(), "seed " + seed);
                     assertEquals(times(expected), times(outlines), "seed " + seed);
                     assertTrue(outlines.stream().filter(needed.negate()).allMatch(each -> each.alarm().text().isEmpty()), "not read");

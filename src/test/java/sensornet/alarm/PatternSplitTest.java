@@ -161,7 +161,7 @@ class PatternSplitTest {
     private String raiseAndAcknowledge() {
         lab.reads("lab1", 0);
         lab.raised();
-        lab.alarm((desk, now) -> desk.acknowledge("Freezer 1", "", now));
+        lab.alarm((desk, now) -> desk.acknowledge("Freezer 1", "", Double.NaN, now));
         lab.group.news();
         return onlyAlarm().alarm().id();
     }

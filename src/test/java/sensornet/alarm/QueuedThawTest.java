@@ -201,7 +201,8 @@ class QueuedThawTest {
     void delayedChannelIsSparedIfSomebodyRespondedToTheThaw(String response, int minute) throws RuleException {
         goOfflineWithDelayedChannel(" to boss");
         measure("a", -2, minute * MINUTE);
-        group.ask((desk, now) -> response.equals("ack") ? desk.acknowledge("freezer", "", now) : desk.snooze("freezer", "4h", now));
+        group.ask((desk, now) -> response.equals("ack") ? desk.acknowledge("freezer", "", Double.NaN, now) : desk.snooze("freezer", "4h",
+                "", now));
         thawAndRecoverOn("a");
         group.offline.clear();
         group.run(5 * HOUR);
@@ -265,7 +266,7 @@ class QueuedThawTest {
         goOfflineWithDelayedChannel(" to boss");
         measure("a", -14, 40 * MINUTE);
         measure("a", 10, 5 * MINUTE);
-        group.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        group.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now));
         measure("a", -20, HOUR);
         group.offline.clear();
         group.run(HOUR);

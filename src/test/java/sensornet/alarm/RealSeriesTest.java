@@ -50,8 +50,8 @@ class RealSeriesTest {
         }
         System.out.println(name + ": " + needless + " needless silence alarms");
         assertTrue(needless <= most, needless + " needless silence alarms");
-        assertEquals(AlarmRecords.history(g.member("a").logbook, alarm -> alarm.source().rule().equals(text), 1000).size(),
-                RuleTrial.run(rule, BEGIN, g.lookback("a"), g.member("a").now()).count(), "alarm try says what happened");
+        assertEquals(AlarmRecords.outlines(g.member("a").logbook, alarm -> alarm.source().rule().equals(text), 1000, any -> true).size(),
+                RuleTrial.run(rule, List.of(), BEGIN, g.lookback("a"), g.member("a").now()).count(), "alarm try says what happened");
     }
 
     private static List<Row> read(Path file) throws IOException {
@@ -98,8 +98,9 @@ class RealSeriesTest {
     }
 
     private void assertExcursionsReported(List<Row> own, Rule rule) {
-        List<AlarmRecords.PastAlarm> alarms = AlarmRecords.history(g.member("a").logbook,
-                alarm -> alarm.source().rule().equals(rule.text()) && alarm.source().sensor().equals(own.get(0).sensor()), 1000);
+        List<AlarmRecords.PastAlarm> alarms = AlarmRecords.outlines(g.member("a").logbook,
+                alarm -> alarm.source().rule().equals(rule.text()) && alarm.source().sensor().equals(own.get(0).sensor()), 1000,
+                any -> true);
         List<Row> run = new ArrayList<>();
         for (Row row : own) {
             if (!((Condition.Limits) rule.condition()).isBad(row.value())) {

@@ -86,7 +86,7 @@ class RenameDuringStepTest {
         beforeRead = () -> { };
         group = new AlarmGroup();
         group.namesIn = logbook -> {
-            catalog = LiveCatalog.following(logbook, stopped -> { });
+            catalog = LiveCatalog.following(logbook, stopped -> { }, null);
             return observed(catalog);
         };
         group.start("c");

@@ -95,14 +95,14 @@ class RepeatTest {
     @Test
     void acknowledgedAlarmIsNotRepeated() throws RuleException {
         thaw("");
-        g.ask((desk, now) -> desk.acknowledge("f1", "", now));
+        g.ask((desk, now) -> desk.acknowledge("f1", "", Double.NaN, now));
         assertNoRepeatWithin(20);
     }
 
     @Test
     void snoozedAlarmIsNotRepeatedWhenTheSnoozeEnds() throws RuleException {
         thaw("");
-        g.ask((desk, now) -> desk.snooze("f1", "10m", now));
+        g.ask((desk, now) -> desk.snooze("f1", "10m", "", now));
         assertNoRepeatWithin(20);
     }
 
@@ -150,7 +150,7 @@ class RepeatTest {
         g.run(3 * MINUTE + 50 * SECOND);
         g.offline.add("c");
         g.cut(List.of("a", "b"), List.of("c"));
-        g.ask((desk, now) -> desk.acknowledge("f1", "", now));
+        g.ask((desk, now) -> desk.acknowledge("f1", "", Double.NaN, now));
         g.run(30 * SECOND);
         g.offline.clear();
         g.run(19 * SECOND);

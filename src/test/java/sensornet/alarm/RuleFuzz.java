@@ -3,6 +3,7 @@ package sensornet.alarm;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
+import sensornet.internal.quantity.TemperatureScale;
 
 /** Any text is either a rule that every host reads the same from the logbook, or is refused in one line. */
 public final class RuleFuzz {
@@ -31,7 +32,8 @@ public final class RuleFuzz {
             return false;
         }
         try {
-            if (!RuleParser.parse(rule.text()).equals(rule) || Sentences.describe(rule).lines().count() != 1) {
+            if (!RuleParser.parse(rule.text()).equals(rule) || Sentences.describe(rule, rule.subject().text(),
+                    TemperatureScale.C).lines().count() != 1) {
                 throw new AssertionError("reads back as another rule: " + text);
             }
         } catch (RuleException e) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.internal.quantity.TemperatureScale;
 
 class RuleParserTest {
     @ParameterizedTest
@@ -42,7 +43,8 @@ class RuleParserTest {
         host pi* missing | a host that matches pi* is missing for 2 min.
         """)
     void validRuleIsParsedAndDescribedInPlainEnglish(String rule, String words) throws RuleException {
-        assertEquals("Alarm when " + words, Sentences.describe(RuleParser.parse(rule)));
+        assertEquals("Alarm when " + words, Sentences.describe(RuleParser.parse(rule), RuleParser.parse(rule).subject().text(),
+                TemperatureScale.C));
     }
 
     @ParameterizedTest

@@ -92,7 +92,7 @@ class SensorStatesTest extends FreezerScenario {
         everyMinute(3, -20, "freezer");
         g.add("freezer above -15 for 20m");
         everyMinute(2, -4, "freezer");
-        g.ask((desk, now) -> desk.snooze("freezer", "2h", now));
+        g.ask((desk, now) -> desk.snooze("freezer", "2h", "", now));
         assertTrue(troubles().get(0).endsWith("for 1 min; alarm in 2 h"), troubles()::toString);
         g.run(4 * MINUTE);
         assertEquals(PresentState.PAST_LIMIT, state("freezer"));
@@ -130,7 +130,7 @@ class SensorStatesTest extends FreezerScenario {
         g.add("freezer above -15");
         everyMinute(2, -4, "freezer");
         assertSentStates("raised");
-        g.ask((desk, now) -> desk.snooze("freezer", "2h", now));
+        g.ask((desk, now) -> desk.snooze("freezer", "2h", "", now));
         assertEquals(List.of("alarm_limit", "snoozed"), unplanned());
         g.ask((desk, now) -> desk.defrost("freezer", "8h", "", now));
         assertEquals(List.of(), unplanned());

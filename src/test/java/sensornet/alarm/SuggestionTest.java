@@ -53,7 +53,7 @@ class SuggestionTest {
     }
 
     private static long rings(String rule, NavigableMap<Long, Double> series) throws RuleException {
-        return RuleTrial.run(RuleParser.parse(rule), series.firstKey(), recorded(series), new Now(0, series.lastKey())).count();
+        return RuleTrial.run(RuleParser.parse(rule), List.of(), series.firstKey(), recorded(series), new Now(0, series.lastKey())).count();
     }
 
     private static double cycle(int minute) {

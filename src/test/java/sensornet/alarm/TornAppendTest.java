@@ -74,7 +74,7 @@ class TornAppendTest {
         }), new Story("split a pattern", lab -> lab.editForOne(PATTERN, "Freezer* above -14", "lab1")),
         new Story("acknowledge several alarms", lab -> {
             PROBES.forEach(probe -> lab.reads(probe, WARM));
-            lab.alarm((desk, now) -> desk.acknowledge("Freezer*", "", now));
+            lab.alarm((desk, now) -> desk.acknowledge("Freezer*", "", Double.NaN, now));
         }), new Story("maintenance", lab -> {
             lab.defrost("Freezer*");
             hold(lab, WARM, 2);

@@ -103,7 +103,7 @@ class ValueAlarmTest extends FreezerScenario {
         g.reports("fridge", 1);
         g.add("fridge outside 2..8");
         assertSentStates("raised");
-        g.ask((desk, now) -> desk.acknowledge("fridge", "", now));
+        g.ask((desk, now) -> desk.acknowledge("fridge", "", Double.NaN, now));
         g.run(10 * SECOND);
         g.reports("fridge", 9);
         assertSentStates("cleared", "raised");
@@ -220,7 +220,7 @@ class ValueAlarmTest extends FreezerScenario {
         assertSentOnlyAfter(HOUR, "reminder");
         assertSentOnlyAfter(HOUR, "reminder");
         assertEquals(3, g.received.stream().map(Notice::key).distinct().count());
-        g.ask("c", (desk, now) -> desk.acknowledge("freezer", "on my way", now));
+        g.ask("c", (desk, now) -> desk.acknowledge("freezer", "on my way", Double.NaN, now));
         g.kill("a", "b", "c");
         g.start("c", "b", "a");
         g.run(3 * HOUR);
@@ -232,7 +232,7 @@ class ValueAlarmTest extends FreezerScenario {
         g.reports("freezer", -10);
         g.run(HOUR);
         assertSentStates("raised", "reminder");
-        AlarmRecords.PastAlarm past = AlarmRecords.history(g.member("b").logbook, alarm -> true, 10).get(0);
+        AlarmRecords.PastAlarm past = AlarmRecords.outlines(g.member("b").logbook, alarm -> true, 10, any -> true).get(0);
         assertEquals(List.of("anna", 5 * HOUR), List.of(past.acknowledgements().get(0).author(), past.ending().lastedMs()));
     }
 
@@ -240,17 +240,17 @@ class ValueAlarmTest extends FreezerScenario {
     @Tag("long")
     void snoozeDefersAlarmsAndRemindersButNotTheAllClear() throws RuleException {
         watch("freezer above -15");
-        g.ask((desk, now) -> desk.snooze("freezer", "30m", now));
+        g.ask((desk, now) -> desk.snooze("freezer", "30m", "", now));
         g.reports("freezer", -10);
         assertTrue(g.board("b").alarms().get(0).isSnoozed());
         assertSentOnlyAfter(30 * MINUTE, "raised");
-        g.ask((desk, now) -> desk.snooze("free*", "3h", now));
+        g.ask((desk, now) -> desk.snooze("free*", "3h", "", now));
         g.run(HOUR);
         g.kill("a", "b", "c");
         g.start("b", "c", "a");
         assertSentOnlyAfter(2 * HOUR, "reminder");
         assertSentOnlyAfter(HOUR, "reminder");
-        g.ask((desk, now) -> desk.snooze("freezer", "3h", now));
+        g.ask((desk, now) -> desk.snooze("freezer", "3h", "", now));
         g.reports("freezer", -20);
         assertSentStates("cleared");
     }
@@ -266,7 +266,7 @@ class ValueAlarmTest extends FreezerScenario {
         }
         assertSentStates("raised", "cleared");
         g.reports("freezer", -10);
-        g.ask((desk, now) -> desk.acknowledge("freezer", "", now));
+        g.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now));
         assertSentOnlyAfter(10 * SECOND, "raised");
         assertNotNull(g.board("c").alarms().get(0).acknowledgement());
         assertNotEquals(g.received.get(0).alarm(), g.received.get(2).alarm());

@@ -14,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import sensornet.base.Counters;
 import sensornet.bridge.mqtt.MqttOutput;
+import sensornet.bridge.mqtt.MqttOutputs;
 import sensornet.bridge.mqtt.Publication;
 import sensornet.bridge.mqtt.Publisher;
 import sensornet.bridge.mqtt.Topics;
@@ -48,7 +49,8 @@ class StrangersPageTest {
             });
             front.start();
             ReadingProgress progress = new ReadingProgress();
-            MqttOutput output = new MqttOutput(broker, new Topics("t"), progress, new ProgressLine(new PrintStream(PrintStream.nullOutputStream())));
+            MqttOutput output = MqttOutputs.plain(broker, new Topics("t"), progress,
+                    new ProgressLine(new PrintStream(PrintStream.nullOutputStream())));
             IOException refused = assertThrows(IOException.class,
                     () -> new ReadingFeed(new HttpText(null), progress, 1, true, output).read(front.address(), ""));
             assertTrue(refused.getMessage().contains(front.address()), refused.getMessage());

@@ -86,10 +86,10 @@ class CatalogTest {
         ask(desk -> desk.note("Tank", "on the bench", 1_000L, 2_000L, true, 9_500));
         ask(desk -> desk.note("Tank", "on the bench", 5_000L, null, false, 9_000));
         ask(desk -> desk.name("probe", "Pond"));
-        assertEquals(2, catalog().notes("probe").size());
+        assertEquals(2, catalog().notes().size());
         assertThat(refusal(desk -> desk.removeNote("Pond", "on the bench", null, null))).startsWith("2 notes match");
         ask(desk -> desk.removeNote("Pond", "on the bench", 1_000L, null));
-        assertEquals(List.of(), catalog().exclusions("probe"));
+        assertEquals(List.of(), catalog().notes().stream().filter(Note::excludes).toList());
     }
 
     @Test

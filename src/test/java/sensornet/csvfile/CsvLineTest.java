@@ -33,7 +33,7 @@ class CsvLineTest {
                 + "1," + TIME + ",s1,1,,,\n4," + TIME + ",s1,,2,,9\n5," + TIME + ",s1,1");
         try (SensorFile file = new SensorFile(path)) {
             assertEquals("lux", file.columns().get(6));
-            assertEquals(List.of(new StoredRow(4, TIME, "s1", List.of("", "2", "", "9"))), file.newestRows(9, 1));
+            assertEquals(List.of(new StoredRow(4, TIME, List.of("", "2", "", "9"))), file.newestRows(9, 1));
             assertEquals(List.of(1L, 4L), file.newestRows(9, -1).stream().map(StoredRow::sequence).toList());
         }
     }

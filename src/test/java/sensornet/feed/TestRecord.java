@@ -17,9 +17,11 @@ import sensornet.model.Run;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
 import sensornet.query.CsvReadings;
+import sensornet.query.Histories;
 import sensornet.query.SensorHistory;
 import sensornet.store.RealDisk;
 import sensornet.store.Store;
+import sensornet.store.Stores;
 
 /** A real store in a directory, driven by the test in place of the protocol. */
 public final class TestRecord implements StoreEvents, AutoCloseable {
@@ -35,9 +37,9 @@ public final class TestRecord implements StoreEvents, AutoCloseable {
 
     public TestRecord(Path directory) throws IOException {
         this.directory = directory;
-        store = new Store(new RealDisk(directory), true, false);
-        journal = new JournalState(store.open().log());
-        history = new SensorHistory(directory);
+        store = Stores.on(new RealDisk(directory), true, false);
+        journal = new JournalState(store.open(0).log());
+        history = Histories.of(directory);
         deliver();
     }
 
@@ -80,7 +82,7 @@ public final class TestRecord implements StoreEvents, AutoCloseable {
             byte[] bytes = String.join(";", some).getBytes(StandardCharsets.US_ASCII);
             Entries entries = new Entries(journal.last() + 1, new Run(ORIGIN, journal.lastOf(ORIGIN) + 1, some.size(), bytes));
             journal.append(entries);
-            store.execute(new StoreOp.Append(entries), this);
+            store.execute(new StoreOp.Append(entries, false), this);
         }
         store.execute(new StoreOp.Commit(journal.last()), this);
         deliver();
@@ -94,7 +96,7 @@ public final class TestRecord implements StoreEvents, AutoCloseable {
 
     /** As a merge does. */
     public synchronized void cut(long to) throws IOException {
-        store.execute(new StoreOp.Cut(to), this);
+        store.execute(new StoreOp.Cut(to, null), this);
         view();
         deliver();
     }
@@ -106,7 +108,7 @@ public final class TestRecord implements StoreEvents, AutoCloseable {
 
     private void deliver() throws IOException {
         store.sync();
-        for (int i = 0; store.deliver(32_768); i++) {
+        for (int i = 0; Stores.deliver(store, 32_768); i++) {
             if (i > 100_000) {
                 throw new IllegalStateException("the store does not finish");
             }

@@ -30,7 +30,7 @@ class ChannelFindingsTest {
         "run,a,[only a]"})
     void findingListsTheNonRetiredHostsThatLackANetworkChannel(String kind, String hosts, String expected) {
         FindingList group = new FindingList(List.of(Finding.advice("channel_on_one_host", "x", "advice", "only a")));
-        AlarmStatus alarms = new AlarmStatus(List.of(), List.of(new AlarmStatus.Channel("x", kind, List.of(hosts.split(" ")))),
+        AlarmStatus alarms = new AlarmStatus(List.of(), List.of(new AlarmStatus.Channel("x", kind, List.of(hosts.split(" ")), false)),
                 false, List.of("laptop"));
         assertEquals(expected, ChannelFindings.withDifferences(group, List.of("a", "b", "c", "laptop"), alarms).all().stream()
                 .map(each -> each.remedy().split(";")[0]).toList().toString());

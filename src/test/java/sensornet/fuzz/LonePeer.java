@@ -17,6 +17,7 @@ import sensornet.model.Member;
 import sensornet.protocol.PeerProtocol;
 import sensornet.store.MemoryDisk;
 import sensornet.store.Store;
+import sensornet.store.Stores;
 import sensornet.wire.Codec;
 import sensornet.wire.Message;
 
@@ -51,10 +52,10 @@ final class LonePeer implements Effects {
 
     LonePeer(Member self, GroupOptions options) {
         this.self = self;
-        store = new Store(disk, true, false);
+        store = Stores.on(disk, true, false);
         try {
             Settings settings = new Settings("sensors", options, Priority.ID, 500, 300, List.of());
-            protocol = new PeerProtocol(settings, self, store.open(), this, () -> now, new Random(1));
+            protocol = new PeerProtocol(settings, self, store.open(0), this, () -> now, new Random(1));
         } catch (IOException e) {
             throw new AssertionError(e);
         }
@@ -153,8 +154,8 @@ final class LonePeer implements Effects {
                 }
                 store.sync();
                 protocol.onStored(store.executed());
-                while (store.hasBacklog()) {
-                    store.deliver(1_000);
+                while (Stores.hasBacklog(store)) {
+                    Stores.deliver(store, 1_000);
                 }
             }
         } catch (IOException e) {

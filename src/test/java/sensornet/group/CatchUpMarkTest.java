@@ -37,19 +37,19 @@ class CatchUpMarkTest {
         peer.group().journal().mark(new ViewMark(view(3), 10));
         source.append(new Entries(10, GroupFixture.run(A, 10, 1)));
         addViewWithAnEntry(5);
-        assertEquals(new StoreOp.Cut(9), cut());
+        assertEquals(new StoreOp.Cut(9, null), cut());
     }
 
     @Test
     void journalWithoutAMarkThereGetsNone() {
         addViewWithAnEntry(3);
-        assertEquals(new StoreOp.Cut(9), cut());
+        assertEquals(new StoreOp.Cut(9, null), cut());
     }
 
     @Test
     void journalWithNothingInCommonKeepsNoMark() {
         new CatchUp(peer.group()).start(A, CONTEXT, List.of(new ViewSpan(view(2), 1, 9)), null, null);
-        assertEquals(new StoreOp.Cut(0), peer.stored(peer.stored() - 1));
+        assertEquals(new StoreOp.Cut(0, null), peer.stored(peer.stored() - 1));
     }
 
     /** This is the bound that docs/protocol.md states. */

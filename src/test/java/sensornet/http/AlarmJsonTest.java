@@ -26,7 +26,7 @@ class AlarmJsonTest {
         """)
     void ruleJsonIncludesItsKindLimitsAndHysteresisFlag(String rule, String members) throws RuleException {
         AlarmBoard board = new AlarmBoard(List.of(new AlarmBoard.Listed(RuleParser.parse(rule), "anna", 1, 1, "a")), List.of(), List.of(),
-                List.of(), Set.of(), List.of(), List.of(), 0);
+                List.of(), Set.of(), List.of(), List.of(), 0, Map.of(), Map.of(), Map.of());
         String json = AlarmJson.board(board, List.of(), Map.of(), Catalog.EMPTY, 0, TemperatureScale.F);
         assertTrue(json.contains(members), json);
     }

@@ -57,7 +57,7 @@ class ReadingsOutputTest {
         front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters());
         // The handler looks at its clock once or twice for each batch that it reads.
         front.serve("/readings", new ReadingsHandler(feed, record.history(), table, () -> catalog, () -> true, batches::incrementAndGet));
-        front.serve("/", exchange -> Answers.text(exchange, 404, "no such route\n")); // tail asks for the names of sensors
+        front.serve("/sensors", exchange -> Answers.text(exchange, 200, "{\"sensors\":[]}")); // tail asks for the names of sensors
         front.start();
     }
 

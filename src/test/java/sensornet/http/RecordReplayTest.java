@@ -43,10 +43,12 @@ import sensornet.model.Run;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
 import sensornet.query.CsvReadings;
+import sensornet.query.Histories;
 import sensornet.query.SensorHistory;
 import sensornet.query.SensorTable;
 import sensornet.store.RealDisk;
 import sensornet.store.Store;
+import sensornet.store.Stores;
 
 /** A journal that changes while it is read. */
 class RecordReplayTest implements StoreEvents {
@@ -67,8 +69,8 @@ class RecordReplayTest implements StoreEvents {
     @BeforeEach
     void open() throws IOException {
         dir = Files.createTempDirectory(all, "peer");
-        store = new Store(new RealDisk(dir), true, false);
-        journal = new JournalState(store.open().log());
+        store = Stores.on(new RealDisk(dir), true, false);
+        journal = new JournalState(store.open(0).log());
         views = null;
         asked = 0;
         mergeAt = 0;
@@ -92,7 +94,7 @@ class RecordReplayTest implements StoreEvents {
             byte[] payloads = (left == 1 ? one : one + ";" + one).getBytes(StandardCharsets.US_ASCII);
             Entries entries = new Entries(journal.last() + 1, new Run(origin, journal.lastOf(origin) + 1, Math.min(2, left), payloads));
             journal.append(entries);
-            store.execute(new StoreOp.Append(entries), this);
+            store.execute(new StoreOp.Append(entries, false), this);
         }
         store.execute(new StoreOp.Commit(journal.last()), this);
         store.sync();
@@ -100,7 +102,7 @@ class RecordReplayTest implements StoreEvents {
 
     /** Its readings get other numbers, behind those of another group. */
     private void merge() throws IOException {
-        store.execute(new StoreOp.Cut(0), this);
+        store.execute(new StoreOp.Cut(0, null), this);
         view(1, A);
         append(A, 6);
         view(3, A);
@@ -139,7 +141,7 @@ class RecordReplayTest implements StoreEvents {
     }
 
     private ReadingsHandler handler(LongSupplier delivered, BooleanSupplier inView, LongSupplier nanos) {
-        SensorHistory history = new SensorHistory(dir);
+        SensorHistory history = Histories.of(dir);
         CsvReadings files = new CsvReadings(history);
         return new ReadingsHandler(new RecordFeed(dir, this::views, delivered, files), history,
                 new SensorTable(files, () -> { }), () -> Catalog.EMPTY, inView, nanos);
@@ -209,8 +211,8 @@ class RecordReplayTest implements StoreEvents {
         append(A, 10);
         String second = new Positions(views().marks()).of(17);
         store.execute(new StoreOp.Trim(14), this);
-        while (store.deliver(100)) {
-            assertTrue(store.hasBacklog());
+        while (Stores.deliver(store, 100)) {
+            assertTrue(Stores.hasBacklog(store));
         }
         assertEquals(14, journal.trimmed());
         assertEquals(15, firstAfter(Positions.START));
@@ -233,8 +235,8 @@ class RecordReplayTest implements StoreEvents {
         String old = new Positions(views().marks()).of(10);
         merge();
         store.execute(new StoreOp.Trim(8), this);
-        while (store.deliver(100)) {
-            assertTrue(store.hasBacklog());
+        while (Stores.deliver(store, 100)) {
+            assertTrue(Stores.hasBacklog(store));
         }
         assertEquals(8, journal.trimmed());
         try (HttpFront front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters())) {
@@ -277,7 +279,7 @@ class RecordReplayTest implements StoreEvents {
         for (int i = 0; i < 160; i++) {
             Entries entries = new Entries(journal.last() + 1, new Run(A, journal.lastOf(A) + 1, 500, run.getBytes(StandardCharsets.US_ASCII)));
             journal.append(entries);
-            store.execute(new StoreOp.Append(entries), this);
+            store.execute(new StoreOp.Append(entries, false), this);
         }
         store.execute(new StoreOp.Commit(journal.last()), this);
         store.sync();

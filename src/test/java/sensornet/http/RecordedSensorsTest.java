@@ -45,7 +45,7 @@ class RecordedSensorsTest {
         Logbook logbook = logbooks.host("attic");
         logbooks.view("attic");
         logbooks.settle();
-        LiveCatalog catalog = LiveCatalog.following(logbook, stopped -> { });
+        LiveCatalog catalog = LiveCatalog.following(logbook, stopped -> { }, null);
         SensorTable behind = new SensorTable(new CsvReadings(record.history()), () -> { });
         front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters());
         CatalogRoutes.serve(front, catalog, logbook, behind, record.history(), Optional::empty);

@@ -22,7 +22,7 @@ import sensornet.json.JsonWriter;
 class UnknownMembersTest {
     private static String respond(String body, String response) throws IOException {
         return new UnknownMembers(List.of("rule", "unit"), request -> response)
-                .apply(new ChangeRequest("", body.getBytes(StandardCharsets.UTF_8)));
+                .apply(new ChangeRequest(Caller.OWNER, "", body.getBytes(StandardCharsets.UTF_8), ""));
     }
 
     @Test

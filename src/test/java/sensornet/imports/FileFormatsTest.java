@@ -14,6 +14,7 @@ import java.time.LocalDateTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
@@ -60,7 +61,7 @@ class FileFormatsTest {
         Path file = Files.writeString(directory.resolve("s.csv"), "time,temp\n" + "2025-01-01T00:00Z,1\n".repeat(3));
         long[] left = {1};
         try (InputFile input = new InputFile(file, (done, all) -> left[0] = all - done); RowSpool spool = new RowSpool()) {
-            new FilePlanner(ImportOptions.NONE, spool, Imported.NOW).convert("s.csv", input.sheets());
+            new FilePlanner(ImportOptions.NONE, spool, Imported.NOW).convert("s.csv", input.sheets(Optional.empty()));
         }
         assertTrue(left[0] <= 0, left[0] + " bytes left");
     }

@@ -42,8 +42,9 @@ public final class ImportFuzz {
     private static void assertValidRowsOrOneLineRefusal(Path file, List<String> options) throws IOException {
         try {
             for (RowSpool.Entry row : Imported.of(file, options).rows()) {
-                if (ReadingBatch.parse(row.payload().getBytes(StandardCharsets.UTF_8)).millis(0) != row.millis()) {
-                    throw new AssertionError(row.payload());
+                String payload = row.appendTo(new StringBuilder()).toString();
+                if (ReadingBatch.parse(payload.getBytes(StandardCharsets.UTF_8)).millis(0) != row.millis()) {
+                    throw new AssertionError(payload);
                 }
             }
         } catch (UnreadableFile | OpenQuestions e) {

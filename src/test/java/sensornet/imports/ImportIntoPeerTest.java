@@ -30,6 +30,7 @@ import sensornet.FreePorts;
 import sensornet.InProcessPeer;
 import sensornet.bridge.ProgressLine;
 import sensornet.bridge.mqtt.MqttOutput;
+import sensornet.bridge.mqtt.MqttOutputs;
 import sensornet.bridge.mqtt.Publication;
 import sensornet.bridge.mqtt.Publisher;
 import sensornet.bridge.mqtt.Topics;
@@ -191,7 +192,7 @@ class ImportIntoPeerTest {
     }
 
     private static MqttOutput bridge(List<Publication> sent) {
-        return new MqttOutput(new Publisher() {
+        return MqttOutputs.plain(new Publisher() {
             @Override
             public void send(Publication publication) {
                 sent.add(publication);

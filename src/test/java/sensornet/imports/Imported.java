@@ -23,7 +23,7 @@ record Imported(List<RowSpool.Entry> rows, List<TablePlan> plans) {
             int equals = option.indexOf('=');
             given = equals < 0 ? given.with(option, "") : given.with(option.substring(0, equals), option.substring(equals + 1));
         }
-        try (InputFile file = new InputFile(path); RowSpool spool = new RowSpool()) {
+        try (InputFile file = new InputFile(path, (done, all) -> { }); RowSpool spool = new RowSpool()) {
             FilePlanner planner = new FilePlanner(given, spool, NOW);
             List<TablePlan> plans;
             try {
@@ -39,6 +39,6 @@ record Imported(List<RowSpool.Entry> rows, List<TablePlan> plans) {
 
     /** The payloads without their first word. */
     List<String> lines() {
-        return rows.stream().map(row -> row.payload().substring("DATA|".length())).toList();
+        return rows.stream().map(row -> row.appendTo(new StringBuilder()).substring("DATA|".length())).toList();
     }
 }

@@ -95,7 +95,7 @@ class DeviceMessagesTest {
     }
 
     private static UploadParser parser(FormerIds former) {
-        return new UploadParser(ListenerRig.settings(null), ListenerRig.CLOCK, former);
+        return new UploadParser(ListenerRig.settings(null), ListenerRig.CLOCK, former, count -> { });
     }
 
     /** Whole names and values are swapped, so that most messages stay JSON. */

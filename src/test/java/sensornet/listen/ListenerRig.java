@@ -47,7 +47,7 @@ final class ListenerRig implements AutoCloseable {
         queue = new UploadQueue(new Submitter(record, limit, new KnownReadings(record)), new LatestTimes(record, tail(record)),
                 new RecalibratedRepeats(new KnownReadings(record), List.of()), null, () -> { });
         settings = settings(token, options);
-        parser = new UploadParser(settings, CLOCK, FormerIds.NONE);
+        parser = new UploadParser(settings, CLOCK, FormerIds.NONE, count -> { });
         serve(DeviceServer.Bounds.DEFAULT, Duration.ofSeconds(30));
     }
 

@@ -11,7 +11,7 @@ import sensornet.sensor.source.FormerIds;
 /** Tests which of a message's times is recorded if a {@code map} option names one. */
 class MappedTimeTest {
     private static String time(String option, String body) {
-        UploadParser parser = new UploadParser(ListenerRig.settings(null, option), ListenerRig.CLOCK, FormerIds.NONE);
+        UploadParser parser = new UploadParser(ListenerRig.settings(null, option), ListenerRig.CLOCK, FormerIds.NONE, count -> { });
         return new String(parser.text("cooler", body.replace('`', '"').getBytes(UTF_8)).payload(0), UTF_8).split("\\|")[2];
     }
 

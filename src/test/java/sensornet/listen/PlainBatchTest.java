@@ -15,7 +15,7 @@ import sensornet.sensor.source.FormerIds;
 /** A batch is copied only where the full parser would change nothing. */
 class PlainBatchTest {
     private static UploadParser parser(SeededInput input) {
-        return new UploadParser(new ListenSettings("own", 0, input.options(), null), ListenerRig.CLOCK, FormerIds.NONE);
+        return new UploadParser(new ListenSettings("own", 0, input.options(), null), ListenerRig.CLOCK, FormerIds.NONE, count -> { });
     }
 
     private static List<String> payloads(Supplier<Upload> parse) {

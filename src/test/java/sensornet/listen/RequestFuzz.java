@@ -23,7 +23,7 @@ public final class RequestFuzz {
     }
 
     public static void fuzzerTestOneInput(byte[] stream) {
-        UploadParser parser = new UploadParser(ListenerRig.settings(null), ListenerRig.CLOCK, FormerIds.NONE);
+        UploadParser parser = new UploadParser(ListenerRig.settings(null), ListenerRig.CLOCK, FormerIds.NONE, count -> { });
         assertBodyParsesConsistently(parser, stream);
         RequestReader reader = new RequestReader(new ByteArrayInputStream(stream), OutputStream.nullOutputStream());
         try {

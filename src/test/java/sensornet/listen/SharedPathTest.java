@@ -42,7 +42,7 @@ class SharedPathTest {
         group.settle();
         SensorOptions all = new SensorOptions(ListenerRig.settings(null, options).options().all(), TemperatureOffsets.NONE, choices);
         InstantSource time = () -> now;
-        parser = new UploadParser(new ListenSettings("own", 0, all, null), time.withZone(ZoneOffset.UTC), FormerIds.NONE);
+        parser = new UploadParser(new ListenSettings("own", 0, all, null), time.withZone(ZoneOffset.UTC), FormerIds.NONE, count -> { });
     }
 
     /** Posts the body a minute after the previous one, and returns the sensor of its first reading. */

@@ -54,7 +54,7 @@ class OutboxAfterCutTest {
 
         runs.subList(0, 7).forEach(this::append);
         assertEquals(2, operations(StoreOp.ReadKept.class));
-        outbox.onKept(new KeptResult(100, List.of(runs.get(7)), 200, true));
+        outbox.onKept(new KeptResult(100, List.of(runs.get(7)), 200, true, false));
         assertEquals(runs.stream().map(Run::firstN).toList(), submitted());
         assertEquals(0, operations(StoreOp.ClearKept.class));
 
@@ -126,7 +126,7 @@ class OutboxAfterCutTest {
     private void cut(List<Run> piece, boolean isLastPiece) {
         outbox.onCut(piece.stream().mapToLong(Run::count).sum());
         outbox.pump();
-        outbox.onKept(new KeptResult(0, piece, 100, isLastPiece));
+        outbox.onKept(new KeptResult(0, piece, 100, isLastPiece, false));
     }
 
     private void append(Run run) {

@@ -64,7 +64,7 @@ class OutboxTest {
             peer.group().journal().append(new Entries(1, GroupFixture.run(A, 1, 5)));
             peer.group().journal().commit(5);
             peer.group().journal().onTrimmed(trimmed);
-            kept.onKept(new KeptResult(0, List.of(GroupFixture.run(C, 7, 2)), 100, true));
+            kept.onKept(new KeptResult(0, List.of(GroupFixture.run(C, 7, 2)), 100, true, false));
             peer.pass(2 * GroupFixture.HEARTBEAT_TIMEOUT_MS - 1);
             kept.pump();
             assertEquals(0, peer.sent(Message.SequencerRequest.class).size(), "another peer may have those before them");
@@ -211,7 +211,7 @@ class OutboxTest {
         outbox.onCut(10);
         outbox.pump();
         assertLeavesWith(3 + 10);
-        outbox.onKept(new KeptResult(0, List.of(GroupFixture.run(C, 1, 2), GroupFixture.run(A, 1, 8)), 100, true));
+        outbox.onKept(new KeptResult(0, List.of(GroupFixture.run(C, 1, 2), GroupFixture.run(A, 1, 8)), 100, true, false));
         member.group().journal().append(new Entries(1, GroupFixture.run(A, 1, 8)));
         assertLeavesWith(3 + 2);
     }
@@ -231,9 +231,9 @@ class OutboxTest {
         member.install(A, A, B, C);
         assertEquals(new StoreOp.ReadKept(0, 256 << 10), member.stored(member.stored() - 1));
         assertFalse(kept.isEmpty());
-        kept.onKept(new KeptResult(7, List.of(GroupFixture.run(C, 1, 1)), 100, true));
+        kept.onKept(new KeptResult(7, List.of(GroupFixture.run(C, 1, 1)), 100, true, false));
         assertEquals(List.of(), requested(), "asked before a cut put something in front");
-        kept.onKept(new KeptResult(0, List.of(GroupFixture.run(C, 1, 2)), 100, true));
+        kept.onKept(new KeptResult(0, List.of(GroupFixture.run(C, 1, 2)), 100, true, false));
         assertEquals(List.of(1L), requested());
         member.group().journal().append(new Entries(1, GroupFixture.run(C, 1, 2)));
         kept.pump();
@@ -248,7 +248,7 @@ class OutboxTest {
         outbox.onCut(5);
         outbox.pump();
         assertEquals(new StoreOp.ReadKept(0, 256 << 10), member.stored(member.stored() - 1));
-        outbox.onKept(new KeptResult(0, List.of(GroupFixture.run(C, 1, 2)), 100, false));
+        outbox.onKept(new KeptResult(0, List.of(GroupFixture.run(C, 1, 2)), 100, false, false));
         member.group().journal().append(new Entries(1, GroupFixture.run(C, 1, 2)));
         outbox.pump();
         assertEquals(new StoreOp.ReadKept(100, 256 << 10), member.stored(member.stored() - 1));
@@ -262,7 +262,7 @@ class OutboxTest {
     void keptReadingsBehindAGapStayOnTheDisk() {
         Outbox kept = new Outbox(member.group(), sequencer, true);
         member.install(A, A, B, C);
-        kept.onKept(new KeptResult(0, List.of(GroupFixture.run(C, 3, 2)), 100, true));
+        kept.onKept(new KeptResult(0, List.of(GroupFixture.run(C, 3, 2)), 100, true, false));
         kept.pump();
         assertEquals(List.of(), requested());
         assertTrue(kept.isEmpty());

@@ -44,7 +44,7 @@ class ExtentSearchTest {
 
             long last = latest;
             Optional<Extent> expected = began.values().stream().min(Long::compare).map(first -> new Extent(first, last, began));
-            assertEquals(expected, new SensorHistory(dir).extent("s" + seed, from, to, () -> { }), "seed " + seed);
+            assertEquals(expected, Histories.of(dir).extent("s" + seed, from, to, () -> { }), "seed " + seed);
         }
     }
 }

@@ -85,7 +85,7 @@ class SensorHistoryTest {
 
     @Test
     void aSpanGetsAllItsRowsAlthoughEarlierBlocksArePassedOver() throws IOException {
-        CsvReadings readings = new CsvReadings(new SensorHistory(dir));
+        CsvReadings readings = new CsvReadings(Histories.of(dir));
         for (int part = 0; part < 3; part++) {
             write(6_000);
             for (int i = 0; i < 30; i++) {
@@ -114,7 +114,7 @@ class SensorHistoryTest {
             append(IntStream.range(1_000 * part, 1_000 * part + 1_000)
                     .mapToObj(n -> 3 * n + "," + Instant.ofEpochMilli(START) + ",s,,,1\n").collect(Collectors.joining()));
             List<Long> found = new ArrayList<>();
-            new CsvReadings(new SensorHistory(dir)).between("s", from, Long.MAX_VALUE, reading -> found.add(reading.millis()));
+            new CsvReadings(Histories.of(dir)).between("s", from, Long.MAX_VALUE, reading -> found.add(reading.millis()));
             assertEquals(wanted, found);
         }
     }
@@ -122,7 +122,7 @@ class SensorHistoryTest {
     @Test
     void aQuestionAboutTheLastDayReadsNoOldRecordOfTheIndex() throws IOException {
         write(20_000);
-        CsvReadings readings = new CsvReadings(new SensorHistory(dir));
+        CsvReadings readings = new CsvReadings(Histories.of(dir));
         long lastDay = START + 60_000L * all.size() - DAY;
         readings.between("s", lastDay, Long.MAX_VALUE, reading -> { });
         byte[] index = Files.readAllBytes(dir.resolve("s.times"));
@@ -134,7 +134,8 @@ class SensorHistoryTest {
 
     private List<String> answer(SensorHistory.Question question) throws IOException {
         List<String> found = new ArrayList<>();
-        new SensorHistory(dir).ask(question, 60_000, (time, count, mean, least, greatest) -> found.add(shown(time, count, mean, least, greatest)));
+        Histories.ask(Histories.of(dir), question, 60_000,
+                (time, count, mean, least, greatest) -> found.add(shown(time, count, mean, least, greatest)));
         return found;
     }
 
@@ -214,8 +215,8 @@ class SensorHistoryTest {
         Files.writeString(dir.resolve("a.csv"), "n/a,n/a,n/a,n/a\n".repeat(5_000));
         Files.writeString(dir.resolve("gone" + SensorHistory.SUFFIX), "x");
         write(2_000);
-        try (SensorHistory history = new SensorHistory(dir)) {
-            history.start();
+        try (SensorHistory history = Histories.of(dir)) {
+            history.start(null);
             for (int i = 0; i < 3_000 && (Files.exists(dir.resolve("gone" + SensorHistory.SUFFIX))
                     || Files.notExists(dir.resolve("s" + SensorHistory.SUFFIX))); i++) {
                 Thread.sleep(10);
@@ -246,10 +247,11 @@ class SensorHistoryTest {
     @Test
     void severalQuantitiesAtOnceHaveTheAnswersOfEach() throws IOException {
         write(3_000);
-        SensorHistory history = new SensorHistory(dir);
+        SensorHistory history = Histories.of(dir);
         long deadline = System.nanoTime() + 60_000_000_000L;
         Map<String, List<String>> found = new TreeMap<>();
-        history.askAll("s", Set.of("humidity_pct", "pressure_hpa", "co2_ppm"), START, START + 100_000_000, 13, deadline).forEach((name, parts) ->
+        history.askAll(Histories.wholeFile("s"), Set.of("humidity_pct", "pressure_hpa", "co2_ppm"), START, START + 100_000_000, 13,
+                deadline).forEach((name, parts) ->
                 parts.accept((time, count, mean, least, greatest) -> found.computeIfAbsent(name, n -> new ArrayList<>())
                         .add(shown(time, count, mean, least, greatest))));
         assertEquals(Set.of("humidity_pct", "pressure_hpa"), found.keySet());
@@ -264,8 +266,9 @@ class SensorHistoryTest {
     @Test
     void aLongRecordIsIndexedOverSeveralQuestions() throws IOException {
         write(5_000);
-        SensorHistory history = new SensorHistory(dir);
-        assertThrows(SensorHistory.NotReady.class, () -> history.ask(new SensorHistory.Question("s", null, null, null, 7), 0, (t, n, m, a, z) -> { }));
+        SensorHistory history = Histories.of(dir);
+        assertThrows(SensorHistory.NotReady.class, () -> Histories.ask(history, new SensorHistory.Question("s", null, null, null, 7), 0,
+                (t, n, m, a, z) -> { }));
         checkMany();
     }
 
@@ -281,12 +284,12 @@ class SensorHistoryTest {
                 out.write(n + "," + Instant.ofEpochMilli(START + years / rows * n) + ",s," + 20 + n % 7 + ".25,40,1013.2\n");
             }
         }
-        try (SensorHistory history = new SensorHistory(dir)) {
+        try (SensorHistory history = Histories.of(dir)) {
             for (long days : new long[] {3_650, 1, 1, 1, 365, 365, 365}) {
                 long from = START + random.nextInt(3_651 - (int) days) * DAY;
                 long start = System.nanoTime();
                 long[] count = new long[1];
-                history.ask(new SensorHistory.Question("s", "temperature_c", from, from + days * DAY, 1_000), 3_600_000,
+                Histories.ask(history, new SensorHistory.Question("s", "temperature_c", from, from + days * DAY, 1_000), 3_600_000,
                         (time, n, mean, least, greatest) -> count[0] += n);
                 System.out.printf("%d days of ten years, %d of %d rows: %.1f ms%n", days, count[0], rows, (System.nanoTime() - start) / 1e6);
             }

@@ -29,7 +29,7 @@ class SensorTableTest {
     Path dir;
 
     private List<Last> sensors() throws IOException {
-        CsvReadings files = new CsvReadings(new SensorHistory(dir));
+        CsvReadings files = new CsvReadings(Histories.of(dir));
         try (RecordFeed feed = new RecordFeed(dir, () -> NO_VIEWS, () -> 0, files)) {
             Files.writeString(dir.resolve("journal"), "");
             SensorTable table = new SensorTable(files, feed::catchUp);

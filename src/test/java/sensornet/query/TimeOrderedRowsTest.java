@@ -39,7 +39,7 @@ class TimeOrderedRowsTest {
     }
 
     private TimeOrderedRows open(long from, long to, long lastSequence, int memory) {
-        return new TimeOrderedRows(new SensorHistory(dir),
+        return new TimeOrderedRows(Histories.of(dir),
                 new TimeOrderedRows.Question("s", List.of("temperature_c"), START + from, START + to, lastSequence), memory, () -> beats++);
     }
 

@@ -21,6 +21,7 @@ import sensornet.export.table.NamedSensor;
 import sensornet.export.table.RecordView;
 import sensornet.export.table.SensorRows;
 import sensornet.internal.series.RowMask;
+import sensornet.query.Histories;
 import sensornet.query.PassingDigest;
 import sensornet.query.SensorHistory;
 import sensornet.query.TimeOrderedRows;
@@ -53,7 +54,7 @@ class RowsHashTest {
             long to = from + random.nextInt(1, 12_000_000);
             long last = random.nextInt(ROWS / 2, 2 * ROWS);
             long stop = round % 3 == 0 ? to - random.nextInt(100_000) : Long.MAX_VALUE;
-            assertEquals(ofLines(sensors, from, to, last), hash(new SensorHistory(dir), sensors, from, to, last, stop), "round " + round);
+            assertEquals(ofLines(sensors, from, to, last), hash(Histories.of(dir), sensors, from, to, last, stop), "round " + round);
         }
     }
 
@@ -61,9 +62,9 @@ class RowsHashTest {
     void fileIsRereadForHashingOnlyIfItsRowsAreOutOfTimeOrder() throws IOException {
         write("live", i -> i * 7_000L, new Random(1));
         write("late", i -> (i == 700 ? 600 : i) * 7_000L, new Random(1));
-        hash(new SensorHistory(dir), List.of(sensor("live")), START, START + ROWS * 7_000L + 1, ROWS, Long.MAX_VALUE);
+        hash(Histories.of(dir), List.of(sensor("live")), START, START + ROWS * 7_000L + 1, ROWS, Long.MAX_VALUE);
         assertEquals(0, blocksRead);
-        hash(new SensorHistory(dir), List.of(sensor("late")), START, START + ROWS * 7_000L + 1, ROWS, Long.MAX_VALUE);
+        hash(Histories.of(dir), List.of(sensor("late")), START, START + ROWS * 7_000L + 1, ROWS, Long.MAX_VALUE);
         assertTrue(blocksRead > 0);
     }
 
@@ -72,7 +73,7 @@ class RowsHashTest {
     void hashCoversTheWholePeriodEvenIfTheReaderCoversOnlyAPart() throws IOException {
         write("s", i -> i * 7_000L, new Random(1));
         long end = START + 90 * MINUTE;
-        RecordView record = new RecordView(new SensorHistory(dir), ROWS, Catalog.EMPTY, () -> { });
+        RecordView record = new RecordView(Histories.of(dir), ROWS, Catalog.EMPTY, () -> { });
         for (long[] part : new long[][] {{START + MINUTE, end}, {START, end - MINUTE}}) {
             RowsHash hash = new RowsHash(record, ReportPeriod.of(START, end, ZoneOffset.UTC));
             PassingDigest digest = hash.begin(sensor("s"));
@@ -116,7 +117,7 @@ class RowsHashTest {
     }
 
     private static NamedSensor sensor(String... ids) {
-        return new NamedSensor(ids[0], List.of(ids), List.of("temperature_c"), START, START + ROWS * 7_000L, List.of());
+        return new NamedSensor(ids[0], List.of(ids), List.of("temperature_c"), START, START + ROWS * 7_000L, List.of(), null);
     }
 
     /** @param stop the reader goes no further */

@@ -150,7 +150,7 @@ class SharedRulesTest {
 
     private static SharingReport report(Claim ofB, String... members) {
         return SharingReport.of(Map.of("a", new Declaration(true, false, List.of(claim("s", State.OK))),
-                "b", new Declaration(true, false, List.of(ofB))), List.of(members), sensor -> false);
+                "b", new Declaration(true, false, List.of(ofB))), List.of(members), sensor -> false, id -> id);
     }
 
     private static Claim claim(String sensor, State state) {

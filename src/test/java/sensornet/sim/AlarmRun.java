@@ -91,7 +91,7 @@ final class AlarmRun {
         g.awaitView("A", "B", "C");
         pass(3_000);
         List<Promise> rule = new ArrayList<>();
-        ask(hosts.of("C"), (desk, now) -> desk.add(RULE, now), keepers -> rule.add(new Promise(keepers, 0)));
+        ask(hosts.of("C"), (desk, now) -> desk.put(null, RULE, null, now), keepers -> rule.add(new Promise(keepers, 0)));
         pass(1_000);
         assertHolds("the rule is confirmed", !rule.isEmpty());
         begin = g.nowMs();
@@ -151,10 +151,11 @@ final class AlarmRun {
         if (!snoozes.containsKey(sensor) || snoozes.get(sensor).until() + SLACK_MS < g.nowMs()) {
             long until = g.nowMs() + 4_000;
             snoozes.put(sensor, new Promise(List.of(), until));
-            ask(host, (desk, now) -> desk.snooze(sensor, "4s", now), keepers -> snoozes.put(sensor, new Promise(keepers, until)));
+            ask(host, (desk, now) -> desk.snooze(sensor, "4s", "", now), keepers -> snoozes.put(sensor, new Promise(keepers, until)));
         } else if (acknowledges || random.nextBoolean()) {
             acknowledged.add(id);
-            ask(host, (desk, now) -> desk.acknowledge(id, "mine", now), keepers -> acks.putIfAbsent(id, new Promise(keepers, 0)));
+            ask(host, (desk, now) -> desk.acknowledge(id, "mine", Double.NaN, now),
+                    keepers -> acks.putIfAbsent(id, new Promise(keepers, 0)));
         }
     }
 

@@ -68,7 +68,7 @@ final class FakeProtocol extends SilentStoreEvents implements ProtocolUnderTest 
         if (!view.quorate()) {
             return false;
         }
-        store(new StoreOp.Append(new Entries(last + 1, new Run(self.identity(), n + 1, count, payloads))));
+        store(new StoreOp.Append(new Entries(last + 1, new Run(self.identity(), n + 1, count, payloads)), false));
         n += count;
         last += count;
         lastOperation = offered;

@@ -76,7 +76,7 @@ final class HalfHostRun {
         hosts.run(hosts.of(random.nextInt(3) > 0 ? victim : NAMES.get(random.nextInt(3))), this::send); // the first offer has the turn
         pass(15_000);
         Host desk = hosts.of("C");
-        List<Edit> rule = new AlarmDesk(desk.member.watcher).add(RULE, desk.member.now()).edits();
+        List<Edit> rule = new AlarmDesk(desk.member.watcher).put(null, RULE, null, desk.member.now()).edits();
         desk.peer.call(() -> desk.member.logbook.append("anna", rule, outcome -> { }));
         pass(5_000);
         breakPart();

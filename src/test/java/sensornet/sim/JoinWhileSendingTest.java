@@ -40,7 +40,8 @@ class JoinWhileSendingTest {
         g.feed("B", 1);
         pass(1_000);
         Host watcher = hosts.of("A");
-        List<Edit> rule = new AlarmDesk(watcher.member.watcher).add("freezer-* above -15 for 20s", watcher.member.now()).edits();
+        List<Edit> rule = new AlarmDesk(watcher.member.watcher).put(null, "freezer-* above -15 for 20s", null,
+                watcher.member.now()).edits();
         watcher.peer.call(() -> watcher.member.logbook.append("anna", rule, outcome -> { }));
         g.crash("B");
         g.start("B");

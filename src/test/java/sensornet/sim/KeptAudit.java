@@ -120,7 +120,7 @@ final class KeptAudit {
             kept.open();
             KeptResult piece = null;
             do {
-                piece = kept.read(piece == null ? 0 : piece.next(), Integer.MAX_VALUE);
+                piece = kept.read(piece == null ? 0 : piece.next(), Integer.MAX_VALUE, null);
                 for (Run run : piece.runs()) {
                     for (int id : sim.ledger.lookUp(run, host + "'s kept files")) {
                         readings.set(sim.ledger.whole(id));

@@ -66,9 +66,9 @@ final class Lab {
         judge = new LabJudge(world, immediate, setup.hasSilentRule(), wallAtZero, this::assertHolds);
         names.forEach(this::start);
         pass(MINUTE);
-        ask((desk, now) -> desk.add("freezer-* above -15 for " + LabJudge.DELAY_MS / MINUTE + "m", now));
+        ask((desk, now) -> desk.put(null, "freezer-* above -15 for " + LabJudge.DELAY_MS / MINUTE + "m", null, now));
         if (setup.hasSilentRule()) {
-            ask((desk, now) -> desk.add("freezer-* silent for " + LabJudge.DELAY_MS / MINUTE + "m", now));
+            ask((desk, now) -> desk.put(null, "freezer-* silent for " + LabJudge.DELAY_MS / MINUTE + "m", null, now));
         }
         pass(4 * MINUTE);
     }

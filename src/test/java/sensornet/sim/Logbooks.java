@@ -128,7 +128,7 @@ final class Logbooks {
     void plant(SimHost host, List<String> texts) {
         host.crash(Fault.CRASH);
         try (LogbookFile file = new LogbookFile(disks.get(host))) {
-            file.open(event -> true);
+            file.open(event -> true, bytes -> List.of());
             file.append(texts);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -156,7 +156,7 @@ final class Logbooks {
                 sim.clock.after(rng.spread(100, 40_000) * SimClock.MS, () -> disk.fillUp(Long.MAX_VALUE));
             }
             String key = "k" + rng.below(KEYS);
-            append(host, rng.chance(0.3) ? Edit.remove(KIND, key) : rng.chance(0.1) ? Edit.log(KIND, key, Map.of())
+            append(host, rng.chance(0.3) ? Edit.remove(KIND, key) : rng.chance(0.1) ? new Edit(Edit.Action.LOG, KIND, key, Map.of())
                     : Edit.put(KIND, key, Map.of("text", "é, |%+ " + events.size())));
         }
         sim.clock.after(rng.chance(0.3) ? 0 : rng.between(0, 2 * gap), () -> editAndGoOn(gap));

@@ -206,7 +206,7 @@ final class SimHost {
                 store.execute(new StoreOp.Promised(promised, found.history(), found.quorum()), SilentStoreEvents.INSTANCE);
             }
             Recovered recovered = new Recovered(found.log(), promised, found.history(), found.quorum(), found.kept(),
-                    found.further(), found.proven());
+                    found.proven());
             sim.trace.add(sim.clock.now(), 1, index * 31L + incarnation,
                     () -> self + " starts, last " + journal.last() + " committed " + recovered.log().committed());
             history = recovered.history() == History.FULL;

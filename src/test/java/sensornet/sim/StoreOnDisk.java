@@ -11,6 +11,7 @@ import sensornet.journal.StoreEvents;
 import sensornet.journal.StoreOp;
 import sensornet.store.MemoryDisk;
 import sensornet.store.Store;
+import sensornet.store.Stores;
 
 /** The real store over a disk in memory. */
 final class StoreOnDisk implements SimDisk {
@@ -48,7 +49,7 @@ final class StoreOnDisk implements SimDisk {
         return new OpenStore() {
             @Override
             public Recovered open() throws IOException {
-                return store.open();
+                return store.open(0);
             }
 
             @Override
@@ -73,7 +74,7 @@ final class StoreOnDisk implements SimDisk {
 
             @Override
             public boolean deliver(int maxRows) throws IOException {
-                return store.deliver(maxRows);
+                return Stores.deliver(store, maxRows);
             }
 
             @Override

@@ -32,7 +32,7 @@ import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.process.Await;
 import sensornet.query.CsvReadings;
-import sensornet.query.SensorExtent;
+import sensornet.query.Histories;
 import sensornet.query.SensorHistory;
 import sensornet.store.file.FileView;
 import sensornet.store.log.SealedPart;
@@ -54,7 +54,7 @@ class CheckedDiskTest {
     private void open(Duration beforeWalk, int sealed) throws IOException {
         disk = new CheckedDisk(new RealDisk(dir), dir, nanos::get);
         store = new Store(disk, true, false, nanos::get, () -> 0, null, sealed);
-        boolean isNew = store.open().log().last() == 0;
+        boolean isNew = store.open(0).log().last() == 0;
         disk.start(beforeWalk);
         if (isNew) {
             execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
@@ -79,20 +79,20 @@ class CheckedDiskTest {
     private void work() throws IOException {
         store.sync();
         for (boolean more = true; more; ) {
-            more = store.deliver(1_000);
+            more = Stores.deliver(store, 1_000);
         }
     }
 
     private void add(int rows, String further) throws IOException {
         String[] payloads = IntStream.range(0, rows).mapToObj(i -> StoreFixture.payload("s1", i) + further).toArray(String[]::new);
-        execute(new StoreOp.Append(new Entries(last + 1, StoreFixture.run(StoreFixture.A, counter + 1, payloads))));
+        execute(new StoreOp.Append(new Entries(last + 1, StoreFixture.run(StoreFixture.A, counter + 1, payloads)), false));
         last += rows;
         counter += rows;
         execute(new StoreOp.Commit(last));
     }
 
     private void cut(long to) throws IOException {
-        execute(new StoreOp.Cut(to));
+        execute(new StoreOp.Cut(to, null));
         last = to;
     }
 
@@ -206,9 +206,9 @@ class CheckedDiskTest {
         String sound = read();
         pass(60);
         FileChanges.PATIENT.delete(file()); // on Windows, a plain delete leaves an open file under its name
-        try (SensorHistory history = new SensorHistory(file().getParent())) {
+        try (SensorHistory history = Histories.of(file().getParent())) {
             assertEquals(List.of("s1"), new CsvReadings(history).sensors());
-            assertThrows(DamagedFile.class, () -> SensorExtent.of(history, "s1", () -> { }));
+            assertThrows(DamagedFile.class, () -> history.extent("s1", Long.MIN_VALUE, Long.MAX_VALUE, () -> { }));
             assertThrows(DamagedFile.class, () -> new CsvReadings(history).between("s1", 0, Long.MAX_VALUE, reading -> { }));
         }
         pass(1);
@@ -236,7 +236,7 @@ class CheckedDiskTest {
     }
 
     private boolean isNeverEmptyUntil(AtomicBoolean done) throws IOException {
-        try (SensorHistory history = new SensorHistory(dir)) {
+        try (SensorHistory history = Histories.of(dir)) {
             while (!done.get()) {
                 if (isEmpty(history)) {
                     return false;
@@ -248,7 +248,7 @@ class CheckedDiskTest {
 
     private static boolean isEmpty(SensorHistory history) throws IOException {
         try {
-            return SensorExtent.of(history, "s1", () -> { }).isEmpty();
+            return history.extent("s1", Long.MIN_VALUE, Long.MAX_VALUE, () -> { }).isEmpty();
         } catch (DamagedFile e) {
             return false; // a refusal is an honest answer
         }

@@ -46,7 +46,7 @@ class FloodGaugeTest {
         assertFalse(hasSealed(f), "while all of it is read");
 
         f.nanos += FloodGauge.WINDOW_NANOS;
-        assertTrue(f.store.hasBacklog());
+        assertTrue(Stores.hasBacklog(f.store));
         f.finish();
         assertTrue(hasSealed(f));
     }

@@ -46,8 +46,8 @@ class HeldFilesTest {
     }
 
     private void start() throws IOException {
-        store = new Store(new RealDisk(dir), true, false, () -> nanos, () -> 0);
-        store.open();
+        store = new Store(new RealDisk(dir), true, false, () -> nanos, () -> 0, null);
+        store.open(0);
     }
 
     @BeforeEach
@@ -68,12 +68,12 @@ class HeldFilesTest {
     private void record(String further) throws IOException {
         int next = payloads.size() + 1;
         payloads.add(StoreFixture.payload("s1", next) + further);
-        store.execute(new StoreOp.Append(new Entries(next, StoreFixture.run(StoreFixture.A, next, payloads.get(next - 1)))), events);
+        store.execute(new StoreOp.Append(new Entries(next, StoreFixture.run(StoreFixture.A, next, payloads.get(next - 1))), false), events);
         store.execute(new StoreOp.Commit(next), events);
         store.sync();
         for (int round = 0; round < 10; round++) {
             nanos += Duration.ofHours(1).toNanos();
-            store.deliver(100);
+            Stores.deliver(store, 100);
         }
         assertEquals(rows().length(), LiveFiles.attributes(dir.resolve("s1.csv")).size());
     }
@@ -106,7 +106,7 @@ class HeldFilesTest {
     @ValueSource(strings = {"DELETE", "WRITE|DELETE", "READ|WRITE|DELETE"})
     void lockedCsvFileWhoseRowsAMergeReplacedIsUpdatedOnceUnlocked(String unshared) throws Exception {
         FileChannel held = hold("s1.csv", unshared);
-        store.execute(new StoreOp.Cut(0), events);
+        store.execute(new StoreOp.Cut(0, null), events);
         payloads.clear();
         store.execute(new StoreOp.Mark(StoreFixture.mark(2, 1)), events);
         record("");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import sensornet.base.file.FileChanges;
 import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.model.Run;
+import sensornet.payload.Payload;
 import sensornet.store.log.SealedFiles;
 import sensornet.store.log.SealedPart;
 
@@ -35,7 +37,7 @@ class JournalFollowerTest {
     @BeforeEach
     void open() throws IOException {
         store = new Store(new RealDisk(dir), true, false, () -> nanos, System::currentTimeMillis, null, 2_000);
-        store.open();
+        store.open(0);
         store.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)), events);
     }
 
@@ -46,12 +48,12 @@ class JournalFollowerTest {
 
     private void append(int count) throws IOException {
         Run run = StoreFixture.run(StoreFixture.A, ofA + 1, ofA + count);
-        store.execute(new StoreOp.Append(new Entries(last + 1, run)), events);
+        store.execute(new StoreOp.Append(new Entries(last + 1, run), false), events);
         last += count;
         ofA += count;
         store.execute(new StoreOp.Commit(last), events);
         store.sync();
-        while (store.deliver(1_000_000)) {
+        while (Stores.deliver(store, 1_000_000)) {
             // until the rows are in the files
         }
     }
@@ -72,9 +74,10 @@ class JournalFollowerTest {
 
     private void follow(JournalFollower follower, long upTo) throws IOException {
         for (int i = 0; i < 1_000 && follower.next() <= upTo; i++) {
-            follower.read(upTo, 100, (seq, row) -> {
-                assertEquals(Long.toString(seq), row[0]);
-                read.add(row[0] + "=" + row[3]);
+            follower.readParsed(upTo, 100, (seq, row) -> {
+                Payload payload = row.payload();
+                int from = payload.from(Payload.TEMPERATURE);
+                read.add(seq + "=" + new String(payload.buf(), from, payload.to(Payload.TEMPERATURE) - from, StandardCharsets.US_ASCII));
             });
         }
     }
@@ -131,7 +134,7 @@ class JournalFollowerTest {
     void aNumberFarInsideALongFileIsFoundByHalving() throws IOException {
         store.close();
         store = new Store(new RealDisk(dir), true, false, () -> nanos, System::currentTimeMillis, null, SealedPart.SIZE);
-        store.open();
+        store.open(0);
         findsAnyNumber();
         assertEquals(List.of(), SealedFiles.among(new RealDisk(dir).list()));
     }
@@ -154,7 +157,7 @@ class JournalFollowerTest {
         append(10);
         try (JournalFollower follower = new JournalFollower(dir, 1)) {
             follow(follower, 6);
-            store.execute(new StoreOp.Cut(6), events);
+            store.execute(new StoreOp.Cut(6, null), events);
             last = 6;
             ofA = 6;
             append(4);
@@ -166,12 +169,12 @@ class JournalFollowerTest {
     @Test
     void eachRowIsKnownByThePeerThatTookItAndItsCounter() throws IOException {
         append(3);
-        store.execute(new StoreOp.Append(new Entries(4, StoreFixture.run(StoreFixture.B, 7, 8))), events);
+        store.execute(new StoreOp.Append(new Entries(4, StoreFixture.run(StoreFixture.B, 7, 8)), false), events);
         store.execute(new StoreOp.Commit(5), events);
         store.sync();
         try (JournalFollower follower = new JournalFollower(dir, 2)) {
-            follower.read(5, 100, (seq, row) -> read.add(follower.origin() + " " + follower.counter()));
-            follower.read(5, 100, (seq, row) -> read.add("again"));
+            follower.readParsed(5, 100, (seq, row) -> read.add(follower.origin() + " " + follower.counter()));
+            follower.readParsed(5, 100, (seq, row) -> read.add("again"));
         }
         assertEquals(List.of("a/a1 2", "a/a1 3", "b/ffffffffffffffb2 7", "b/ffffffffffffffb2 8"), read);
     }
@@ -198,7 +201,7 @@ class JournalFollowerTest {
             append(5);
         }
         try (JournalFollower follower = new JournalFollower(dir, 1)) {
-            follower.read(last, 7, (seq, row) -> read.add(row[0]));
+            follower.readParsed(last, 7, (seq, row) -> read.add(Long.toString(seq)));
             assertTrue(read.size() >= 7 && read.size() <= 12, read.size() + " rows");
             assertEquals(read.size() + 1, follower.next());
         }

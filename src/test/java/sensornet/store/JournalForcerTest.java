@@ -39,13 +39,13 @@ class JournalForcerTest {
     }
 
     private StoreThread start(Duration delay) throws IOException {
-        store = new Store(new RealDisk(dir) {
+        store = Stores.on(new RealDisk(dir) {
             @Override
             public DiskFile open(String name) throws IOException {
                 return name.equals("journal") ? watched(super.open(name)) : super.open(name);
             }
         }, true, false);
-        store.open();
+        store.open(0);
         StoreEvents events = (StoreEvents) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {StoreEvents.class},
                 (proxy, method, args) -> answers.add(method.getName()));
         StoreThread thread = new StoreThread(store, events, () -> { }, System::nanoTime, new JournalForcer(delay));
@@ -68,7 +68,7 @@ class JournalForcerTest {
     }
 
     private String append(StoreThread thread, long n) throws InterruptedException {
-        thread.offer(new StoreOp.Append(new Entries(n, StoreFixture.run(A, n, n))));
+        thread.offer(new StoreOp.Append(new Entries(n, StoreFixture.run(A, n, n)), false));
         thread.flush(true);
         return answers.take();
     }
@@ -94,7 +94,7 @@ class JournalForcerTest {
         mayEnd.release(100);
         try (StoreThread thread = start(Duration.ofDays(1))) {
             for (long n = 1; journalSize() < 2 * JournalForcer.MAX_UNFORCED_BYTES; n += 1000) {
-                thread.offer(new StoreOp.Append(new Entries(n, StoreFixture.run(A, n, n + 999))));
+                thread.offer(new StoreOp.Append(new Entries(n, StoreFixture.run(A, n, n + 999)), false));
                 thread.flush(true);
                 answers.take();
             }

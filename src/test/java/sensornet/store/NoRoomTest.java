@@ -88,7 +88,7 @@ class NoRoomTest {
         f.execute(new StoreOp.Trim(700));
         f.store.sync();
         while (!disk.exists("s1.csv.tmp")) {
-            assertTrue(f.store.deliver(20));
+            assertTrue(Stores.deliver(f.store, 20));
         }
     }
 
@@ -185,7 +185,7 @@ class NoRoomTest {
     void afterATrimThatWasGivenUp() throws IOException {
         trim();
         disk.leave(20_000);
-        f.store.deliver(10_000);
+        Stores.deliver(f.store, 10_000);
         f.append(ROWS + 1, run(A, ROWS + 1, ROWS + 3));
         f.commit(ROWS + 3);
         f.reopen();
@@ -209,7 +209,7 @@ class NoRoomTest {
         f.append(ROWS + 1, run(A, ROWS + 1, ROWS + 3));
         f.execute(new StoreOp.Commit(ROWS + 3));
         f.store.sync();
-        f.store.deliver(3);
+        Stores.deliver(f.store, 3);
         disk.put("journal", forced);
         disk.leave(20_000);
         f.reopen();

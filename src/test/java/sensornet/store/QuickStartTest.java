@@ -59,7 +59,7 @@ class QuickStartTest {
         disk = new CheckedDisk(memory, dir, () -> nanos);
         store = new Store(disk, true, false, () -> nanos, () -> 0, null, SEALED);
         store.onDamage(told::add);
-        Recovered recovered = store.open();
+        Recovered recovered = store.open(0);
         disk.start(Duration.ofDays(1));
         last = recovered.log().last();
         before = recovered.log().trimmed();
@@ -79,7 +79,7 @@ class QuickStartTest {
         store.execute(op, events);
         store.sync();
         for (boolean more = true; more; ) {
-            more = store.deliver(1_000);
+            more = Stores.deliver(store, 1_000);
         }
     }
 
@@ -91,7 +91,7 @@ class QuickStartTest {
             String[] payloads = IntStream.range(done, Math.min(rows, done + 100))
                     .mapToObj(i -> StoreFixture.payload("s" + (1 + i % sensors), i) + further).toArray(String[]::new);
             Identity origin = new Identity("a", starts);
-            store.execute(new StoreOp.Append(new Entries(last + 1, StoreFixture.run(origin, counter + 1, payloads))), events);
+            store.execute(new StoreOp.Append(new Entries(last + 1, StoreFixture.run(origin, counter + 1, payloads)), false), events);
             last += payloads.length;
             counter += payloads.length;
         }
@@ -189,7 +189,7 @@ class QuickStartTest {
     void startupThatAddsAColumnDoesNotCopyADamagedRow() throws IOException {
         fill();
         String wider = StoreFixture.payload("s1", 1) + "|lux=1";
-        store.execute(new StoreOp.Append(new Entries(last + 1, StoreFixture.run(StoreFixture.B, 1, wider))), events);
+        store.execute(new StoreOp.Append(new Entries(last + 1, StoreFixture.run(StoreFixture.B, 1, wider)), false), events);
         store.execute(new StoreOp.Commit(last + 1), events);
         store.sync();
         rot(FILE);
@@ -228,7 +228,7 @@ class QuickStartTest {
             }
             default -> {
                 store = new Store(memory, true, false, () -> nanos, () -> 0, null, SEALED);
-                store.open();
+                store.open(0);
                 add(700, 1, "");
             }
         }
@@ -242,16 +242,16 @@ class QuickStartTest {
     @Test
     void checkOfALargeJournalIsDeferredAfterStartup() throws IOException {
         Store plain = new Store(memory, true, false, () -> nanos, () -> 0, null, 1 << 20);
-        plain.open();
+        plain.open(0);
         store = plain;
         starts = 1;
         add(500_100, 1, "");
         letAMinutePass();
         store = new Store(memory, true, false, () -> nanos, () -> 0, null, 1 << 20);
-        store.open();
-        assertFalse(store.hasBacklog());
+        store.open(0);
+        assertFalse(Stores.hasBacklog(store));
         nanos += Store.START_REST.toNanos();
-        assertTrue(store.hasBacklog());
+        assertTrue(Stores.hasBacklog(store));
     }
 
     static IntStream seeds() {
@@ -277,7 +277,7 @@ class QuickStartTest {
             }
             MemoryDisk copy = new MemoryDisk();
             copy.restore(memory.backup());
-            Recovered expected = new Store(copy, true, false, () -> nanos, () -> 0, null, SEALED).open();
+            Recovered expected = new Store(copy, true, false, () -> nanos, () -> 0, null, SEALED).open(0);
             assertEquals(expected, start());
             readAllAndRepair();
             assertEquals(csvFiles(copy), csvFiles(memory));
@@ -292,7 +292,7 @@ class QuickStartTest {
                 execute(new StoreOp.Trim(before));
             } else if (random.nextInt(6) == 0) {
                 last -= random.nextLong(1 + (last - before) / 4);
-                execute(new StoreOp.Cut(last));
+                execute(new StoreOp.Cut(last, null));
                 starts++;
                 counter = 0;
             }

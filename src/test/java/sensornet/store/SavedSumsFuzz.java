@@ -25,7 +25,7 @@ public final class SavedSumsFuzz {
 
     private static Store start(MemoryDisk disk) throws IOException {
         Store store = new Store(new CheckedDisk(disk, Path.of("unused"), () -> 0), true, false, () -> 0, () -> 0, null, 20_000);
-        store.open();
+        store.open(0);
         return store;
     }
 
@@ -35,12 +35,13 @@ public final class SavedSumsFuzz {
             Store store = start(disk);
             String[] payloads = IntStream.range(0, ROWS).mapToObj(i -> StoreFixture.payload("s1", i)).toArray(String[]::new);
             for (StoreOp op : List.of(new StoreOp.Mark(StoreFixture.mark(1, 1)),
-                    new StoreOp.Append(new Entries(1, StoreFixture.run(new Identity("a", 1), 1, payloads))), new StoreOp.Commit(ROWS))) {
+                    new StoreOp.Append(new Entries(1, StoreFixture.run(new Identity("a", 1), 1, payloads)), false),
+                    new StoreOp.Commit(ROWS))) {
                 store.execute(op, new RecordedEvents());
             }
             store.sync();
             for (boolean more = true; more; ) {
-                more = store.deliver(ROWS);
+                more = Stores.deliver(store, ROWS);
             }
             store.close();
             return disk.backup();

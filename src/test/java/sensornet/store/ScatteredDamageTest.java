@@ -141,7 +141,7 @@ class ScatteredDamageTest {
         copy.restore(memory.backup());
         copy.remove("checked");
         try {
-            new Store(copy, true, false, () -> nanos, () -> 0, null, SEALED).open();
+            new Store(copy, true, false, () -> nanos, () -> 0, null, SEALED).open(0);
             return sound.equals(rows(copy));
         } catch (IOException e) {
             return false;
@@ -152,7 +152,7 @@ class ScatteredDamageTest {
         stop();
         disk = new CheckedDisk(below, dir, () -> nanos);
         store = new Store(disk, true, false, () -> nanos, () -> 0, null, SEALED);
-        store.open();
+        store.open(0);
         disk.start(Duration.ofDays(1));
     }
 
@@ -172,7 +172,7 @@ class ScatteredDamageTest {
             int first = last - 99;
             String[] payloads = IntStream.rangeClosed(first, last).mapToObj(i -> StoreFixture.payload("s" + i % 2, i))
                     .toArray(String[]::new);
-            store.execute(new StoreOp.Append(new Entries(first, StoreFixture.run(StoreFixture.B, first, payloads))), events);
+            store.execute(new StoreOp.Append(new Entries(first, StoreFixture.run(StoreFixture.B, first, payloads)), false), events);
             store.execute(new StoreOp.Commit(last), events);
             store.sync();
             if (last >= NOTED_ROWS) {
@@ -186,7 +186,7 @@ class ScatteredDamageTest {
         boolean more = true;
         for (int step = 0; more && step < steps; step++) {
             nanos += Duration.ofMinutes(1).toNanos();
-            more = store.deliver(200);
+            more = Stores.deliver(store, 200);
         }
     }
 

@@ -97,7 +97,7 @@ class StoreBackupTest {
                     f.execute(new StoreOp.Trim(committed - 20));
                 }
             }
-            default -> f.store.deliver(1 + random.nextInt(10));
+            default -> Stores.deliver(f.store, 1 + random.nextInt(10));
         }
     }
 }

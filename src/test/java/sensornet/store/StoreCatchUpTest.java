@@ -66,7 +66,7 @@ class StoreCatchUpTest {
             deliver(fixture, before + random.nextInt(CHUNK / 8));
             if (chunk % 3 == 0) {
                 last -= random.nextInt(CHUNK / 2);
-                fixture.execute(new StoreOp.Cut(last));
+                fixture.execute(new StoreOp.Cut(last, null));
             }
         }
         deliver(fixture, last);

@@ -173,7 +173,7 @@ class StoreCrashTest {
                     return;
                 }
                 boolean all = random.nextBoolean();
-                while (f.store.deliver(1 + random.nextInt(10)) && all) {
+                while (Stores.deliver(f.store, 1 + random.nextInt(10)) && all) {
                     noteTrimmed();
                 }
                 noteTrimmed();
@@ -304,7 +304,7 @@ class StoreCrashTest {
 
     private void cutTo(int to, int asked) throws IOException {
         List<String> above = List.copyOf(model.names.subList(Math.max(to, model.before), model.names.size()));
-        f.execute(new StoreOp.Cut(asked));
+        f.execute(new StoreOp.Cut(asked, null));
         cutting = -1;
         assertEquals(above.size(), f.events.lastCut().cutEntries());
         noteViews(f.events.lastCut().state());

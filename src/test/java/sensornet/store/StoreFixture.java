@@ -114,7 +114,7 @@ public final class StoreFixture {
     }
 
     public void append(long first, Run run) throws IOException {
-        execute(new StoreOp.Append(new Entries(first, run)));
+        execute(new StoreOp.Append(new Entries(first, run), false));
     }
 
     public void commit(long upTo) throws IOException {
@@ -131,8 +131,8 @@ public final class StoreFixture {
     /** Ends the batch, with all CSV rows. */
     public void finish() throws IOException {
         store.sync();
-        while (store.deliver(3)) {
-            assertTrue(store.hasBacklog());
+        while (Stores.deliver(store, 3)) {
+            assertTrue(Stores.hasBacklog(store));
         }
     }
 

@@ -68,7 +68,7 @@ class StorePaceTest {
             passed.incrementAndGet();
             await("sealing goes on though nothing comes", () -> pieces.get() > 1 && thread.idle());
         }
-        assertFalse(f.store.hasBacklog(), "it does not rest when nobody waits");
+        assertFalse(Stores.hasBacklog(f.store), "it does not rest when nobody waits");
         assertEquals(List.of(), f.events.failures);
     }
 
@@ -145,7 +145,7 @@ class StorePaceTest {
         pace.begin(100);
         pace.rest(110);
         assertEquals(40, pace.nanosLeft(110));
-        pace.onOffered(new StoreOp.Append(new Entries(1, new Run(StoreFixture.A, 1, 1, new byte[TidyPace.GROWTH_BYTES - TidyPace.OVERHEAD]))));
+        pace.onOffered(new StoreOp.Append(new Entries(1, new Run(StoreFixture.A, 1, 1, new byte[TidyPace.GROWTH_BYTES - TidyPace.OVERHEAD])), false));
         assertEquals(0, pace.nanosLeft(110));
     }
 

@@ -250,7 +250,7 @@ class StoreRecoveryTest {
 
     @Test
     void aDamagedLineOfKeptReadingsDoesNotCostTheOthers() throws IOException {
-        f.execute(new StoreOp.Cut(0));
+        f.execute(new StoreOp.Cut(0, null));
         byte[] kept = f.disk.content("kept-1");
         kept[200] ^= 1;
         f.disk.put("kept-1", kept);
@@ -260,7 +260,7 @@ class StoreRecoveryTest {
 
     @Test
     void aDamagedLastRunOfKeptReadingsIsMovedAsideWhenAllElseIsDelivered() throws IOException {
-        f.execute(new StoreOp.Cut(0));
+        f.execute(new StoreOp.Cut(0, null));
         byte[] kept = f.disk.content("kept-1");
         kept[kept.length - 20] ^= 1;
         f.disk.put("kept-1", kept);
@@ -283,7 +283,7 @@ class StoreRecoveryTest {
             cut.finish();
             cut.disk.stopAfter(changes);
             try {
-                cut.execute(new StoreOp.Cut(4));
+                cut.execute(new StoreOp.Cut(4, null));
                 finished = true;
             } catch (IOException e) {
                 assertEquals("stopped", e.getMessage());

@@ -22,7 +22,7 @@ class StoreStartLogTest {
     /** What that class logs at a start. */
     private List<String> start(boolean keepData, Class<?> logging) throws IOException {
         try (LogLines log = new LogLines(logging)) {
-            new Store(disk, keepData, false).open();
+            Stores.on(disk, keepData, false).open(0);
             return log.all();
         }
     }

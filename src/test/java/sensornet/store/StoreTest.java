@@ -70,7 +70,7 @@ class StoreTest {
             f.append(n, run(A, n, n));
         }
         f.commit(100);
-        f.execute(new StoreOp.Cut(0));
+        f.execute(new StoreOp.Cut(0, null));
         f.execute(new StoreOp.ReadKept(0, 10 * payload("s1", 50).length()));
         assertEquals(10, f.events.lastKept().runs().size(), 1);
         assertFalse(f.events.lastKept().end());
@@ -84,9 +84,9 @@ class StoreTest {
             StoreFixture f = new StoreFixture();
             f.append(1, run(A, 1, payload("s1", 1) + (further ? "|lux=3" : "")));
             f.commit(1);
-            f.execute(new StoreOp.Cut(0));
+            f.execute(new StoreOp.Cut(0, null));
             assertEquals(List.of("a:1"), f.kept(100));
-            assertEquals(further, f.reopen().further());
+            f.reopen();
             assertEquals(List.of("a:1"), f.kept(100));
             f.execute(new StoreOp.ClearKept());
             assertFalse(f.disk.exists("damaged-1"));
@@ -98,7 +98,7 @@ class StoreTest {
         StoreFixture f = new StoreFixture();
         f.append(1, run(A, 1, 3));
         f.execute(new StoreOp.Commit(3));
-        assertFalse(f.store.deliver(10));
+        assertFalse(Stores.deliver(f.store, 10));
         assertNull(f.csv("s1"));
     }
 
@@ -110,8 +110,8 @@ class StoreTest {
         f.disk.put("lock", new byte[] {'1'});
         f.disk.put("sensor-ids", new byte[] {'1'});
         f.disk.remove(KeepMark.NAME); // as an earlier version left it
-        Store store = new Store(f.disk, false, false);
-        assertEquals(0, store.open().log().last());
+        Store store = Stores.on(f.disk, false, false);
+        assertEquals(0, store.open(0).log().last());
         assertEquals(List.of("journal", "lock", "sensor-ids"), f.disk.list());
     }
 
@@ -133,8 +133,8 @@ class StoreTest {
             }
             disk.crash(new Random(changes), MemoryDisk.Loss.UNFORCED);
             Map<String, String> before = contents(disk);
-            Store store = new Store(disk, false, false);
-            assertTrue(assertThrows(IOException.class, store::open).getMessage().contains("was used with --keep-data"));
+            Store store = Stores.on(disk, false, false);
+            assertTrue(assertThrows(IOException.class, () -> store.open(0)).getMessage().contains("was used with --keep-data"));
             assertEquals(before, contents(disk));
             return;
         }
@@ -259,7 +259,7 @@ class StoreTest {
         f.append(5, run(B, 1, 3));
         f.execute(new StoreOp.Mark(mark(3, 8)));
         f.commit(5);
-        f.execute(new StoreOp.Cut(2));
+        f.execute(new StoreOp.Cut(2, null));
         assertEquals(5, f.events.lastCut().cutEntries());
         assertEquals(3, f.events.lastCut().cutRows());
         assertEquals("kept-1", f.events.lastCut().keptIn());
@@ -284,14 +284,14 @@ class StoreTest {
         StoreFixture f = new StoreFixture();
         f.execute(new StoreOp.Mark(mark(1, 1)));
         f.append(1, run(A, 1, 3));
-        f.execute(new StoreOp.Cut(3));
+        f.execute(new StoreOp.Cut(3, null));
         assertNull(f.events.lastCut().keptIn());
         f.execute(new StoreOp.Mark(mark(2, 4)));
-        f.execute(new StoreOp.Cut(3));
+        f.execute(new StoreOp.Cut(3, null));
         assertEquals(List.of(mark(1, 1)), f.events.lastCut().state().views());
         assertNull(f.events.lastCut().keptIn());
         assertEquals(List.of(mark(1, 1)), f.reopen().log().views());
-        f.execute(new StoreOp.Cut(0));
+        f.execute(new StoreOp.Cut(0, null));
         assertEquals(new JournalSnapshot(0, 0, 0, StoreFixture.hash(List.of()), Map.of(), List.of()),
                 f.events.lastCut().state());
         assertEquals(List.of("a:1", "a:2", "a:3"), f.kept(1));
@@ -304,10 +304,10 @@ class StoreTest {
         StoreFixture f = new StoreFixture();
         f.append(1, run(A, 1, 4));
         f.execute(new StoreOp.Park(List.of(run(A, 5, 6))));
-        f.execute(new StoreOp.Cut(0));
+        f.execute(new StoreOp.Cut(0, null));
         f.append(1, run(B, 1, 1));
         f.append(2, run(A, 1, 2));
-        f.execute(new StoreOp.Cut(1));
+        f.execute(new StoreOp.Cut(1, null));
         List<String> expected = List.of("a:1", "a:2", "a:1", "a:2", "a:3", "a:4", "a:5", "a:6");
         assertEquals(expected, f.kept(1));
         assertEquals(expected, f.kept(1 << 20));
@@ -326,7 +326,7 @@ class StoreTest {
             }
             f.execute(new StoreOp.Commit(seq - 1));
             f.store.sync();
-            assertFalse(f.store.deliver(1_000_000));
+            assertFalse(Stores.deliver(f.store, 1_000_000));
         }
         assertEquals(CsvFiles.MAX_OPEN, f.store.openCsvFiles());
         assertTrue(f.disk.mostOpenFiles() < CsvFiles.MAX_OPEN + 5, "open at once: " + f.disk.mostOpenFiles());
@@ -353,13 +353,13 @@ class StoreTest {
         }
         f.execute(new StoreOp.Commit(count));
         f.store.sync();
-        while (f.store.deliver(8192)) {
+        while (Stores.deliver(f.store, 8192)) {
             assertTrue(f.store.deliveredUpTo() < count);
         }
         List<String> payloads = f.payloads(200_000);
         assertEquals(count, payloads.size());
         assertEquals(StoreFixture.expectedCsv(payloads, count), f.actualCsv());
-        f.execute(new StoreOp.Cut(60_001));
+        f.execute(new StoreOp.Cut(60_001, null));
         assertEquals(StoreFixture.hash(payloads.subList(0, 60_001)), f.events.lastCut().state().hash());
         assertEquals(StoreFixture.expectedCsv(payloads, 60_001), f.actualCsv());
         assertEquals(count - 60_001, f.kept(1 << 20).size());
@@ -385,7 +385,7 @@ class StoreTest {
         assertThrows(IllegalStateException.class, () -> f.append(4, run(A, 3, 3)));
         assertThrows(IllegalStateException.class, () -> f.append(2, run(A, 3, 3)));
         assertThrows(IllegalStateException.class, () -> f.execute(new StoreOp.Commit(3)));
-        assertThrows(IllegalStateException.class, () -> f.execute(new StoreOp.Cut(3)));
+        assertThrows(IllegalStateException.class, () -> f.execute(new StoreOp.Cut(3, null)));
         assertThrows(IllegalStateException.class, () -> f.execute(new StoreOp.Mark(mark(1, 4))));
         assertEquals(1, f.store.executed());
     }
@@ -446,7 +446,7 @@ class StoreTest {
         StoreFixture f = new StoreFixture();
         f.append(1, run(A, 1, payload("s1", 1), payload("s2", 2)));
         f.commit(2);
-        f.execute(new StoreOp.Cut(1));
+        f.execute(new StoreOp.Cut(1, null));
         f.finish();
         assertNull(f.csv("s2"));
     }

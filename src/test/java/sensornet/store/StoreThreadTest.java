@@ -29,15 +29,15 @@ class StoreThreadTest {
     }
 
     static StoreOp append(long n) {
-        return new StoreOp.Append(new Entries(n, StoreFixture.run(StoreFixture.A, n, n)));
+        return new StoreOp.Append(new Entries(n, StoreFixture.run(StoreFixture.A, n, n)), false);
     }
 
     @Test
     void operationsAreAcknowledgedAndRowsAppearInRealFiles(@TempDir Path dir) throws Exception {
         RecordedEvents events = new RecordedEvents();
         try (DataDirectory directory = DataDirectory.lock(dir.resolve("data/a"))) {
-            Store store = new Store(directory.disk(), true, true);
-            store.open();
+            Store store = Stores.on(directory.disk(), true, true);
+            store.open(0);
             try (StoreThread thread = new StoreThread(store, events)) {
                 thread.start();
                 for (int n = 1; n <= 5000; n++) {
@@ -49,13 +49,13 @@ class StoreThreadTest {
                 await("all delivered", () -> thread.deliveredUpTo() == 5000);
                 assertEquals(5001, Files.readAllLines(dir.resolve("data/a/s1.csv")).size());
                 await("idle", thread::idle);
-                thread.offer(new StoreOp.Cut(4000));
+                thread.offer(new StoreOp.Cut(4000, null));
                 thread.flush(true);
                 await("cut", () -> !events.cuts.isEmpty());
                 assertEquals(4001, Files.readAllLines(dir.resolve("data/a/s1.csv")).size());
             }
-            Store again = new Store(directory.disk(), true, true);
-            assertEquals(4000, again.open().log().committed());
+            Store again = Stores.on(directory.disk(), true, true);
+            assertEquals(4000, again.open(0).log().committed());
             again.close();
         }
         assertEquals(List.of(), events.failures);
@@ -65,7 +65,7 @@ class StoreThreadTest {
     void oneLongOperationIsMuchToo() throws IOException {
         StoreFixture f = new StoreFixture(new MemoryDisk(), false);
         StoreThread thread = new StoreThread(f.store, f.events);
-        thread.offer(new StoreOp.Append(new Entries(1, StoreFixture.run(StoreFixture.A, 1, 1_000))));
+        thread.offer(new StoreOp.Append(new Entries(1, StoreFixture.run(StoreFixture.A, 1, 1_000)), false));
         thread.flush(true);
         assertEquals(0, f.events.stored);
         thread.start();
@@ -130,7 +130,7 @@ class StoreThreadTest {
     void onlyRowsThatAreCommittedAndForcedAlreadyAreWrittenAheadOfABatch() throws IOException {
         assertEquals(1, rowsAhead(append(3), new StoreOp.Commit(1)));
         assertEquals(2, rowsAhead(append(3), new StoreOp.Commit(3)), "the third is not forced yet");
-        assertEquals(0, rowsAhead(new StoreOp.Cut(1), append(2), new StoreOp.Commit(2)), "that commit is of another second entry");
+        assertEquals(0, rowsAhead(new StoreOp.Cut(1, null), append(2), new StoreOp.Commit(2)), "that commit is of another second entry");
     }
 
     @Test
@@ -181,7 +181,7 @@ class StoreThreadTest {
             for (int i = 0; i < runs; i++) {
                 long first = (long) i * perRun + 1;
                 long last = first + perRun - 1;
-                thread.offer(new StoreOp.Append(new Entries(first, StoreFixture.run(StoreFixture.A, first, last))));
+                thread.offer(new StoreOp.Append(new Entries(first, StoreFixture.run(StoreFixture.A, first, last)), false));
                 thread.offer(new StoreOp.Commit(last));
             }
             thread.start(); // all of it waits by now
@@ -284,12 +284,12 @@ class StoreThreadTest {
     /** As the next test, but the store looks at its files before it writes again. */
     @Test
     void aJournalThatWasWrittenIntoIsNotCalledDamagedByALook(@TempDir Path dir) throws Exception {
-        Store store = new Store(new RealDisk(dir), true, false);
-        store.open();
+        Store store = Stores.on(new RealDisk(dir), true, false);
+        store.open(0);
         store.execute(append(1), new RecordedEvents());
         store.sync();
         Files.writeString(dir.resolve("journal"), "older");
-        assertThrows(ChangedByOthers.class, () -> store.deliver(1));
+        assertThrows(ChangedByOthers.class, () -> Stores.deliver(store, 1));
         StoreFixture.release(store);
     }
 
@@ -297,8 +297,8 @@ class StoreThreadTest {
     @Test
     void aJournalThatWasWrittenIntoIsNotCalledAFailureOfTheDisk(@TempDir Path dir) throws Exception {
         RecordedEvents events = new RecordedEvents();
-        Store store = new Store(new RealDisk(dir), true, false);
-        store.open();
+        Store store = Stores.on(new RealDisk(dir), true, false);
+        store.open(0);
         try (StoreThread thread = new StoreThread(store, events)) {
             thread.start();
             thread.offer(append(1));

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.sensor.limit.Refusal;
 import sensornet.sensor.limit.SensorLimit;
-import sensornet.sensor.source.Reading;
 import sensornet.submit.KnownReadings.Match;
 import sensornet.submit.Submitted.Outcome;
 
@@ -34,7 +33,7 @@ class SubmitterTest {
 
     @Test
     void duplicatesAreDetectedByNumericValueAndInstantInsteadOfText() throws Exception {
-        record.submitter(directory).submit(batch(ONE), LONG);
+        record.submitter(directory).submitChecked(ONE.getBytes(StandardCharsets.US_ASCII), LONG);
         KnownReadings known = new KnownReadings(record);
         assertEquals(List.of(Match.KNOWN), known.match(batch("DATA|a|2025-01-01T00:00Z|+1.5|-0.0||co2=4e2")));
         assertEquals(List.of(Match.SAME_TIME), known.match(batch("DATA|a|2025-01-01T00:00:00Z|1.5|0|")));
@@ -57,8 +56,8 @@ class SubmitterTest {
 
     @Test
     void fullOutboxLeavesABatchUnconfirmedAndARetryAddsTheRest() throws Exception {
-        ReadingBatch many = ReadingBatch.of(IntStream.range(0, 5000)
-                .mapToObj(i -> new Reading("a", Instant.ofEpochSecond(1_700_000_000L + i).toString(), "1", "", "")).toList());
+        ReadingBatch many = batch(IntStream.range(0, 5000)
+                .mapToObj(i -> "DATA|a|" + Instant.ofEpochSecond(1_700_000_000L + i) + "|1||").toArray(String[]::new));
         Submitter submitter = record.submitter(directory);
         record.room(1);
         Submitted first = submitter.submitNew(many, SHORT);

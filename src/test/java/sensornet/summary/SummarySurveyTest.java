@@ -19,6 +19,7 @@ import sensornet.internal.health.FindingList;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
+import sensornet.query.Histories;
 import sensornet.query.SensorHistory;
 import sensornet.report.ReportSource;
 
@@ -41,10 +42,10 @@ class SummarySurveyTest {
             logbook.append("anna", Edit.put("name", "probe", Map.of("name", "Freezer " + ++renames)));
             return method.invoke(logbook, arguments);
         });
-        LiveCatalog catalog = LiveCatalog.following(renaming, stopped -> { });
-        try (SensorHistory history = new SensorHistory(dir)) {
+        LiveCatalog catalog = LiveCatalog.following(renaming, stopped -> { }, null);
+        try (SensorHistory history = Histories.of(dir)) {
             RecordView view = new RecordView(history, 1, catalog.get(), () -> { });
-            ReportSource source = new ReportSource("lab", dir, view, 1, renaming, catalog, now);
+            ReportSource source = new ReportSource("lab", dir, view, 1, renaming, catalog, now, alarm -> false);
             SummaryFacts facts = new SummarySurvey(source, now - 3_600_000, now, ZoneOffset.UTC).facts(new FindingList(List.of()));
             assertEquals(1, facts.monitored().size());
         }

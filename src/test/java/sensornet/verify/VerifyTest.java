@@ -133,7 +133,7 @@ class VerifyTest {
         assertThat(remark).contains(hasPromise ? "usually restores it" : "so starting the peer with --keep-data moves the CSV rows");
         try (DataDirectory directory = DataDirectory.lock(peer)) {
             Store store = new Store(directory.disk(), true, false, System::nanoTime, System::currentTimeMillis, null);
-            store.open();
+            store.open(0);
             store.close();
         }
         assertEquals(hasPromise, Files.notExists(peer.resolve("orphaned-rows-1")));

@@ -1,7 +1,6 @@
 package sensornet.bridge.mqtt;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import sensornet.bridge.GroupReader;
@@ -42,12 +41,6 @@ public final class MqttOutput implements ReadingFeed.Sink, GroupReader.Backlog {
     private volatile boolean closing;
     private boolean closed;
     private volatile long heardAt = System.nanoTime();
-
-    /** Without discovery and limits. */
-    public MqttOutput(Publisher publisher, Topics topics, ReadingProgress progress, ProgressLine line) {
-        this(publisher, new MqttSettings(topics, false, false, 0, false),
-                new StateTopics(topics, null, List.of(), System::currentTimeMillis), progress, line);
-    }
 
     /** @param progress what was sent before; null if no bridge has saved any */
     MqttOutput(Publisher publisher, MqttSettings settings, StateTopics states, ReadingProgress progress, ProgressLine line) {

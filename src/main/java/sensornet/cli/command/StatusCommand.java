@@ -43,7 +43,6 @@ public final class StatusCommand implements Subcommand {
     private static final int MOST_IN_ALL = 64 * 1024 * 1024;
     /** Peers that are asked for the alarms, one after the other, until one answers. */
     private static final int MOST_ASKED = 3;
-    private static final String BEFORE_ALARMS = "0\\.[12]\\..*";
 
     @Override
     public CommandSpec spec() {
@@ -155,9 +154,7 @@ public final class StatusCommand implements Subcommand {
             try {
                 PeerStatus peer = Answer.read(said, PeerStatus::read); // one answer that is none must not hide the others
                 peers.add(peer);
-                if (!peer.peer().version().matches(BEFORE_ALARMS)) {
-                    withAlarms.add(peer.view().members().isEmpty() ? withAlarms.size() : 0, said.peer()); // a newcomer may not know them yet
-                }
+                withAlarms.add(peer.view().members().isEmpty() ? withAlarms.size() : 0, said.peer()); // a newcomer may not know them yet
                 answers.add(said);
             } catch (HttpText.TokenNeeded e) {
                 hidden = e; // nothing is wrong with that peer: the others know how it is

@@ -2,7 +2,6 @@ package sensornet.export.table;
 
 import java.io.IOException;
 import java.util.List;
-import sensornet.catalog.Derived;
 import sensornet.catalog.Note;
 import sensornet.internal.past.Stint;
 import sensornet.internal.timeline.SensorLife;
@@ -19,12 +18,6 @@ import sensornet.internal.timeline.SensorLife;
  */
 public record NamedSensor(String name, List<String> ids, List<String> quantities, long earliest, long latest, List<Note> notes,
         SensorLife life) {
-    public static final List<String> DERIVED_FROM = List.of(Derived.TEMPERATURE, Derived.HUMIDITY);
-
-    public NamedSensor(String name, List<String> ids, List<String> quantities, long earliest, long latest, List<Note> notes) {
-        this(name, ids, quantities, earliest, latest, notes, null);
-    }
-
     /** Returns when each id belonged to the sensor. Includes stints outside the requested period, to help estimate the usual interval. */
     List<Stint> stints() throws IOException {
         return life == null ? ids.stream().map(Stint::always).toList() : List.copyOf(life.readings().keySet());

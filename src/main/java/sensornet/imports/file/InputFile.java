@@ -39,21 +39,16 @@ public final class InputFile implements Closeable {
     private ScratchFile copy;
 
     /** @param path the file, or null for standard input */
-    public InputFile(Path path) {
-        this(path, (done, all) -> { });
-    }
-
     public InputFile(Path path, Progress progress) {
         this.path = path;
         this.progress = progress;
     }
 
-    /** Returns the file's sheets, which stay readable until {@link #release}. */
-    public List<Sheet> sheets() throws IOException {
-        return sheets(Optional.empty());
-    }
-
-    /** @param separator a text file's column separator, where a space matches any run of spaces; empty to detect it */
+    /**
+     * Returns the file's sheets, which stay readable until {@link #release}.
+     *
+     * @param separator a text file's column separator, where a space matches any run of spaces; empty to detect it
+     */
     public List<Sheet> sheets(Optional<Character> separator) throws IOException {
         if (path != null && Files.isDirectory(path)) {
             throw new UnreadableFile("it is a directory: specify the files inside it instead");

@@ -6,13 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A line above the table that explains one title, as {@code TG : mean temperature in 0.1 °C} does. */
-record Legend(String line, String title, String text) {
+record Legend(String title, String text) {
     /** Matches "title: text". Comment markers and the column's character positions, such as "17-21", may precede the title. */
     private static final Pattern FORM = Pattern.compile("[#/*;\\d\\s-]*+([^:=]{1,40}?)\\s*(?:[:=]| - )\\s*(.+)");
 
     static Optional<Legend> of(String line) {
         Matcher found = FORM.matcher(line);
-        return found.matches() ? Optional.of(new Legend(line, found.group(1), found.group(2).replace("&#176;", "\u00b0")))
+        return found.matches() ? Optional.of(new Legend(found.group(1), found.group(2).replace("&#176;", "\u00b0")))
                 : Optional.empty();
     }
 

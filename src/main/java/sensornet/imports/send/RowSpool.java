@@ -40,12 +40,8 @@ public final class RowSpool implements Closeable {
             return Math.floorDiv(nanos, 1_000_000);
         }
 
-        public String payload() {
-            return appendTo(new StringBuilder()).toString();
-        }
-
         /** Appends the payload. The time has the format of {@code Instant.toString}, but avoids that method's slow formatter. */
-        StringBuilder appendTo(StringBuilder text) {
+        public StringBuilder appendTo(StringBuilder text) {
             LocalDateTime time = LocalDateTime.ofEpochSecond(Math.floorDiv(nanos, Stamp.SECOND), (int) Math.floorMod(nanos, Stamp.SECOND),
                     ZoneOffset.UTC);
             text.append("DATA|").append(sensor).append('|');

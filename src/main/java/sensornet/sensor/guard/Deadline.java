@@ -23,10 +23,6 @@ final class Deadline {
     private Future<?> last;
     private long lastBegan;
 
-    Deadline(String threadName, Duration limit) {
-        this(threadName, limit, () -> Duration.ZERO);
-    }
-
     /** @param queueTime how much longer a read may take, because it waits for other devices. It is asked once the limit has passed */
     Deadline(String threadName, Duration limit, Supplier<Duration> queueTime) {
         this.limit = limit;

@@ -51,11 +51,7 @@ public final class FollowSource implements SensorSource {
     /** How the program ended the last time; null if it has not ended yet. */
     private volatile String ended;
 
-    FollowSource(String sensor, String command, Duration silence, Clock clock, SensorOptions options, Sleep sleep) {
-        this(sensor, command, silence, clock, options, FormerIds.NONE, sleep);
-    }
-
-    private FollowSource(String sensor, String command, Duration silence, Clock clock, SensorOptions options, FormerIds former,
+    FollowSource(String sensor, String command, Duration silence, Clock clock, SensorOptions options, FormerIds former,
                          Sleep sleep) {
         this.sensor = sensor;
         this.command = Passwords.program(command);

@@ -39,15 +39,6 @@ public final class Timestamps {
     /**
      * The same time in UTC.
      *
-     * @throws IllegalArgumentException with one line if the text is not a complete ISO-8601 time
-     */
-    public static String normalise(String text) {
-        return normalise(text, null);
-    }
-
-    /**
-     * The same time in UTC.
-     *
      * @param local the zone of times that do not say theirs, or null if there is none. In the hour that comes twice when
      *        summer time ends, it is summer time
      * @throws IllegalArgumentException with one line if the text is not a complete time

@@ -17,19 +17,15 @@ public final class ProgramLines implements LinePump.Lines {
     private final StdinParser parser;
     private final Gate gate;
 
+    public ProgramLines(SourceSetup setup, Gate gate, Consumer<String> warn, Consumer<String> info) {
+        this(setup.sensor(), setup.options(), setup.clock(), gate, warn, info, setup.former());
+    }
+
     /**
      * @param own the sensor's id
      * @param warn gets messages about things that the user should change
      * @param info gets messages about values that are not recorded
      */
-    public ProgramLines(String own, SensorOptions options, Clock clock, Gate gate, Consumer<String> warn, Consumer<String> info) {
-        this(own, options, clock, gate, warn, info, FormerIds.NONE);
-    }
-
-    public ProgramLines(SourceSetup setup, Gate gate, Consumer<String> warn, Consumer<String> info) {
-        this(setup.sensor(), setup.options(), setup.clock(), gate, warn, info, setup.former());
-    }
-
     public ProgramLines(String own, SensorOptions options, Clock clock, Gate gate, Consumer<String> warn, Consumer<String> info,
                         FormerIds former) {
         this.parser = new StdinParser(own, false, options, clock, new Remarks(warn, info).of("Sensor " + own + ": "), former);

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
@@ -78,10 +77,6 @@ final class StdinParser implements LinePump.Lines {
      * @param needsId whether a line that has a field for an id must have one there
      * @param clock gives the time for readings without one
      */
-    StdinParser(String own, boolean needsId, SensorOptions options, Clock clock, Remarks remarks) {
-        this(own, needsId, options, clock, remarks, FormerIds.NONE);
-    }
-
     StdinParser(String own, boolean needsId, SensorOptions options, Clock clock, Remarks remarks, FormerIds former) {
         this.remarks = remarks;
         this.isStdin = needsId;
@@ -90,11 +85,6 @@ final class StdinParser implements LinePump.Lines {
         this.fields = new NamedFields(own, needsId, options, () -> new String(now(), StandardCharsets.US_ASCII), remarks, former);
         this.csv = new CsvLines(remarks, needsId);
         this.takesAll = !options.haveFieldRules();
-    }
-
-    /** For lines that must have an id; {@code log} gets all messages. */
-    StdinParser(Clock clock, Consumer<String> log) {
-        this("", true, SensorOptions.NONE, clock, new Remarks(log, log));
     }
 
     @Override

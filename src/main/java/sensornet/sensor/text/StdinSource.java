@@ -24,16 +24,12 @@ public final class StdinSource implements SensorSource {
     private final StdinParser parser;
     private final LinePump pump;
 
-    /** @param own the sensor's id, for lines that have no field for one */
-    public StdinSource(InputStream in, String own, SensorOptions options, Clock clock) {
-        this(in, own, options, clock, FormerIds.NONE);
-    }
-
     public StdinSource(SourceSetup setup) {
         this(readable(setup.stdin()), setup.sensor(), setup.options(), setup.clock(), setup.former());
     }
 
-    private StdinSource(InputStream in, String own, SensorOptions options, Clock clock, FormerIds former) {
+    /** @param own the sensor's id, for lines that have no field for one */
+    StdinSource(InputStream in, String own, SensorOptions options, Clock clock, FormerIds former) {
         parser = new StdinParser(own, true, options, clock, new Remarks(LOG::warn, LOG::warn).of("stdin: "), former);
         pump = new LinePump("stdin", in, parser);
     }

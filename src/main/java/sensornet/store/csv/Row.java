@@ -75,22 +75,6 @@ public final class Row {
         return new String(payload.buf(), from, payload.to(field) - from, StandardCharsets.ISO_8859_1);
     }
 
-    /** The six columns that every CSV file has, then {@code name=value} for each further quantity, names ascending. */
-    public String[] fields(long seq) {
-        String[] fields = new String[6 + payload.further()];
-        fields[0] = Long.toString(seq);
-        fields[1] = field(Payload.TIME);
-        fields[2] = field(Payload.SENSOR);
-        fields[3] = field(Payload.TEMPERATURE);
-        fields[4] = field(Payload.HUMIDITY);
-        fields[5] = field(Payload.PRESSURE);
-        for (int i = 0; i < payload.further(); i++) {
-            int from = payload.nameFrom(i);
-            fields[6 + i] = new String(payload.buf(), from, payload.valueTo(i) - from, StandardCharsets.ISO_8859_1);
-        }
-        return fields;
-    }
-
     /**
      * Writes the row as a line of a file that has further columns.
      *

@@ -51,7 +51,7 @@ class MqttOutputTest {
 
     /** Sends what is new after that progress, with a pause after every fourth reading. */
     private static void send(BreakingBroker broker, ReadingProgress progress) {
-        MqttOutput output = new MqttOutput(broker, TOPICS, progress, new ProgressLine(new PrintStream(PrintStream.nullOutputStream())));
+        MqttOutput output = MqttOutputs.plain(broker, TOPICS, progress, new ProgressLine(new PrintStream(PrintStream.nullOutputStream())));
         try {
             for (int n = 1; n <= READINGS; n++) {
                 if (progress.isNew("a/1", n)) {

@@ -60,7 +60,7 @@ class LogbookCommandTest {
 
     private void threeEvents() {
         logbook.append("anna@lab", Edit.put("name", "s1", Map.of("name", "Freezer 1", "room", "2.14")));
-        logbook.append("", Edit.log("alarm", "x", Map.of(Edit.SUMMARY, "Freezer 1 is at -12.5 °C", "value", "-12.5")));
+        logbook.append("", new Edit(Edit.Action.LOG, "alarm", "x", Map.of(Edit.SUMMARY, "Freezer 1 is at -12.5 °C", "value", "-12.5")));
         logbook.append("anna@lab", Edit.remove("name", "s1"));
     }
 

@@ -25,6 +25,7 @@ import sensornet.cli.UsageException;
 import sensornet.internal.timeline.LiveTimeline;
 import sensornet.internal.timeline.SensorTimeline;
 import sensornet.logbook.Edit;
+import sensornet.query.Histories;
 import sensornet.query.SensorHistory;
 
 /** Which rows and limits go into a report. The freezer thaws for six hours in June. */
@@ -94,7 +95,7 @@ class SensorHistoryReportTest {
         assertEquals(List.of("{Freezer=0, b=0}", "{Freezer=0, b=0}"), List.of(sums("07", OUT), sums("07", MISSING)));
         assertEquals("{Freezer=0}", sums("08", OUT));
 
-        SensorHistory history = new SensorHistory(record.dir);
+        SensorHistory history = Histories.of(record.dir);
         List<String> chart = new ArrayList<>();
         history.askAll(SensorTimeline.of(record.catalog.get(), history, () -> { }).sensor("b").selection(), Set.of("temperature_c"),
                 ms(JUNE), ms("2025-08-01T00:00:00Z"), 1, System.nanoTime() + Duration.ofMinutes(1).toNanos()).get("temperature_c")
@@ -152,7 +153,7 @@ class SensorHistoryReportTest {
 
     @Test
     void chartTimelineTracksNameAndRuleChangesAndResolvesAFormerProbeId() throws IOException {
-        LiveTimeline charts = new LiveTimeline(record.catalog, new SensorHistory(record.dir));
+        LiveTimeline charts = new LiveTimeline(record.catalog, Histories.of(record.dir));
         record.add("b", JUNE, STEP, 50 * DAY, i -> "22");
         assertEquals("a", charts.get().sensor("a").name());
         freezer(20);

@@ -32,7 +32,7 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.query.CsvReadings;
-import sensornet.query.SensorHistory;
+import sensornet.query.Histories;
 import sensornet.status.DiskSpace;
 
 /** CSV files and a logbook behind the real routes of export and report. */
@@ -47,14 +47,14 @@ final class ServedRecord implements AutoCloseable {
     volatile long expired;
     private long now = Instant.parse("2025-11-03T10:30:00Z").toEpochMilli();
     private final Logbook logbook = new MemoryLogbooks(() -> now).host("attic");
-    final LiveCatalog catalog = LiveCatalog.following(logbook, stopped -> { });
+    final LiveCatalog catalog = LiveCatalog.following(logbook, stopped -> { }, null);
     private final AtomicLong sequence = new AtomicLong();
 
     ServedRecord(Path dir) throws IOException {
         this.dir = Files.createDirectories(dir);
         front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters());
-        new ExportRoutes("lab", dir, new SensorHistory(dir), logbook, catalog, sequence::get,
-                () -> new DiskSpace.Held(true, expired, sequence.get())).serve(front);
+        new ExportRoutes("lab", dir, Histories.of(dir), logbook, catalog, sequence::get,
+                () -> new DiskSpace.Held(true, expired, sequence.get()), alarm -> false).serve(front);
         front.serve("/healthz", exchange -> exchange.sendResponseHeaders(200, -1));
         front.start();
     }
@@ -99,7 +99,7 @@ final class ServedRecord implements AutoCloseable {
     /** Decides as the routes of name, hide, note, place and set do. Returns the answer. */
     String command(String time, Function<CatalogDesk, CatalogDesk.Decision> command) throws IOException {
         CatalogDesk.Decision decision = command.apply(new CatalogDesk(catalog.get(),
-                Set.copyOf(new CsvReadings(new SensorHistory(dir)).sensors()), ZoneOffset.UTC));
+                Set.copyOf(new CsvReadings(Histories.of(dir)).sensors()), ZoneOffset.UTC));
         change(time, "anna", decision.edits().toArray(Edit[]::new));
         return decision.text();
     }

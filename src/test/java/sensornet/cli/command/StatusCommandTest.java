@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
-import sensornet.FreePorts;
 import sensornet.cli.PeerCommand;
 import sensornet.client.HttpText;
 
@@ -49,10 +48,21 @@ class StatusCommandTest {
     @Test
     void aPeerThatShowsItsPageOnlyWithATokenIsNoTrouble() throws IOException {
         HttpText.Said hidden = new HttpText.Said("b:1", null, new HttpText.TokenNeeded("b asks for a token"));
-        HttpText.Said open = new HttpText.Said("127.0.0.1:" + FreePorts.next(), "{\"peer\":{\"version\":\"0.2.0\",\"id\":\"a\",\"http\":\"a:1\",\"phase\":\"LEADER\",\"group\":\"g\"},\"view\":null,"
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("{\"findings\":[]}".getBytes(StandardCharsets.US_ASCII));
+            exchange.close();
+        });
+        server.start();
+        HttpText.Said open = new HttpText.Said("127.0.0.1:" + server.getAddress().getPort(), "{\"peer\":{\"id\":\"a\",\"http\":\"a:1\",\"phase\":\"LEADER\",\"group\":\"g\"},\"view\":null,"
                 + "\"missing\":[],\"log\":{},\"rates\":{},\"queues\":{},\"sensors\":[]}", null);
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        assertEquals(PeerCommand.OK, StatusCommand.show(List.of(open, hidden), new HttpText(null), false, true, new PrintStream(new ByteArrayOutputStream()), new PrintStream(err)));
+        try {
+            assertEquals(PeerCommand.OK, StatusCommand.show(List.of(open, hidden), new HttpText(null), false, true, new PrintStream(new ByteArrayOutputStream()), new PrintStream(err)));
+        } finally {
+            server.stop(0);
+        }
         assertEquals("", err.toString());
         assertThrows(HttpText.TokenNeeded.class, () -> StatusCommand.show(List.of(hidden), new HttpText(null), false, true, System.out, System.err));
     }

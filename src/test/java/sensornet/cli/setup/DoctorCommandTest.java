@@ -84,7 +84,7 @@ class DoctorCommandTest {
     }
 
     private static int exitCodeWithMailOn(String... hosts) {
-        AlarmStatus.Channel mail = new AlarmStatus.Channel("mail", "mail", List.of(hosts));
+        AlarmStatus.Channel mail = new AlarmStatus.Channel("mail", "mail", List.of(hosts), false);
         AlarmStatus alarms = new AlarmStatus(List.of(), List.of(mail), false, List.of());
         List<Finding> found = ChannelFindings.withDifferences(new FindingList(List.of()), List.of("a", "b", "c"), alarms).all();
         assertEquals(1, found.size());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.catalog.Catalog;
-import sensornet.query.SensorHistory;
+import sensornet.query.Histories;
 
 /** An export from the index has the cells of one from the rows. °F forces the rows, and changes nothing where there is no temperature. */
 class SummedIntervalsTest {
@@ -39,7 +39,7 @@ class SummedIntervalsTest {
         write("late", ROWS / 2, 300, random);
         write("short", 50, 0, random);
         for (int round = 0; round < 20; round++) {
-            RecordView record = new RecordView(new SensorHistory(dir), ROWS - 400L * round, Catalog.EMPTY, () -> { });
+            RecordView record = new RecordView(Histories.of(dir), ROWS - 400L * round, Catalog.EMPTY, () -> { });
             Map<String, List<String>> options = new HashMap<>(Map.of("every", List.of(List.of("1d", "1d", "3d", "7d").get(round % 4)),
                     "stat", List.of("mean,min,max,count"), "time-zone", List.of(ZONE.getId())));
             if (random.nextBoolean()) {
@@ -50,7 +50,8 @@ class SummedIntervalsTest {
             }
             ExportRequest request = ExportRequest.of(new RequestOptions(options));
             Intervals intervals = new Intervals(request.everyMs(), ZONE, LocalDate.EPOCH);
-            assertEquals(2, SummedIntervals.of(request, record, record.sensors(request.choice()), intervals, START).size());
+            assertEquals(2, SummedIntervals.of(request, record,
+                    record.sensors(request.choice(), Long.MIN_VALUE, Long.MAX_VALUE, record.timeline()), intervals, START).size());
             options.put("unit", List.of("F"));
             assertEquals(export(ExportRequest.of(new RequestOptions(options)), record), export(request, record), options::toString);
         }

@@ -17,7 +17,8 @@ class RowSpoolTest {
         for (long step : List.of(1L, 1_000_000L, 1_000_000_000L, 60_000_000_000L)) {
             for (int i = 0; i < 500; i++) {
                 long nanos = random.nextLong() / step * step;
-                assertEquals("DATA|s|" + Instant.EPOCH.plusNanos(nanos) + "|1||", new RowSpool.Entry("s", nanos, "1||").payload());
+                assertEquals("DATA|s|" + Instant.EPOCH.plusNanos(nanos) + "|1||",
+                        new RowSpool.Entry("s", nanos, "1||").appendTo(new StringBuilder()).toString());
             }
         }
     }

@@ -17,7 +17,7 @@ class DeadlineTest {
     @Test
     void aReadThatHangsIsGivenUpAndNoOtherIsBegunBeforeItHasComeBack() throws Exception {
         CountDownLatch answer = new CountDownLatch(1);
-        Deadline deadline = new Deadline("read", Duration.ofMillis(20));
+        Deadline deadline = new Deadline("read", Duration.ofMillis(20), () -> Duration.ZERO);
         String late = assertThrows(IOException.class, () -> deadline.call(() -> {
             begun.incrementAndGet();
             answer.await();
@@ -46,7 +46,7 @@ class DeadlineTest {
 
     @Test
     void whatAReadThrowsIsThrown() {
-        Deadline deadline = new Deadline("read", Duration.ofSeconds(30));
+        Deadline deadline = new Deadline("read", Duration.ofSeconds(30), () -> Duration.ZERO);
         assertEquals("EIO", assertThrows(IOException.class, () -> deadline.call(() -> {
             throw new IOException("EIO");
         })).getMessage());

@@ -22,6 +22,7 @@ import sensornet.sensor.Logged;
 import sensornet.sensor.Measuring;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.Sensors;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.SensorOptions;
 
 /** Real programs, followed by running sensors. */
@@ -46,7 +47,7 @@ class FollowSourceTest {
         List<Long> pauses = Collections.synchronizedList(new ArrayList<>());
         try (Logged log = new Logged()) {
             FollowSource source = new FollowSource("radio", "echo ,,1,,; echo rubbish; echo 'usb_claim error' >&2; exit 3", null,
-                    Measuring.CLOCK, SensorOptions.NONE, ms -> {
+                    Measuring.CLOCK, SensorOptions.NONE, FormerIds.NONE, ms -> {
                 pauses.add(ms);
                 if (pauses.size() == 8) {
                     throw new InterruptedException();
@@ -69,7 +70,7 @@ class FollowSourceTest {
     @Test
     void thePasswordOfAProgramThatEndedIsNotShown() {
         try (Logged log = new Logged()) {
-            FollowSource source = new FollowSource("radio", "false -P horse", null, Measuring.CLOCK, SensorOptions.NONE, ms -> {
+            FollowSource source = new FollowSource("radio", "false -P horse", null, Measuring.CLOCK, SensorOptions.NONE, FormerIds.NONE, ms -> {
                 throw new InterruptedException();
             });
             assertThrows(InterruptedException.class, () -> source.run((bytes, length) -> { }));
@@ -98,7 +99,7 @@ class FollowSourceTest {
     }
 
     private static List<String> firstRun(String command) throws Exception {
-        FollowSource source = new FollowSource("radio", command, null, Measuring.CLOCK, SensorOptions.NONE, ms -> {
+        FollowSource source = new FollowSource("radio", command, null, Measuring.CLOCK, SensorOptions.NONE, FormerIds.NONE, ms -> {
             throw new InterruptedException();
         });
         List<String> taken = new ArrayList<>();

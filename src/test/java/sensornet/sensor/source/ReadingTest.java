@@ -60,26 +60,26 @@ class ReadingTest {
     void aTimeInUtcKeepsItsText() {
         for (String time : List.of(NOON, "0000-01-01T00:00:00Z", "9999-12-31T23:59:59.999999999Z", "2024-02-29T00:00Z",
                 "2024-05-01T12:00:00.1Z", "2000-02-29T00:00:00Z")) {
-            assertEquals(time, Timestamps.normalise(time));
+            assertEquals(time, Timestamps.normalise(time, null));
         }
     }
 
     @Test
     void anOffsetIsMovedToUtcAndKeepsItsSeconds() {
-        assertEquals("2024-05-01T10:00:00.500Z", Timestamps.normalise("2024-05-01T12:00:00.500+02:00"));
-        assertEquals("2024-05-02T04:30:07Z", Timestamps.normalise("2024-05-01T23:00:07-0530"));
-        assertEquals("2023-12-31T23:00Z", Timestamps.normalise("2024-01-01T00:00+01"));
-        assertEquals("2024-02-29T23:59:00Z", Timestamps.normalise("2024-03-01T00:00:00+00:01"));
-        assertEquals(NOON, Timestamps.normalise("2024-05-01T12:00:00-00:00"));
-        assertEquals(NOON, Timestamps.normalise("2024-05-01t12:00:00z"));
-        assertEquals("2024-05-01T12:00:00.25Z", Timestamps.normalise("2024-05-01 12:00:00,25 GMT"));
-        assertEquals("2024-05-01T10:00:00.250000Z", Timestamps.normalise("2024-05-01T12:00:00.250000Z+0200"), "as mosquitto_sub 2.0 prints it");
-        assertEquals("2024-05-01T12:00:00.000250Z", Timestamps.normalise("1714564800000250"));
+        assertEquals("2024-05-01T10:00:00.500Z", Timestamps.normalise("2024-05-01T12:00:00.500+02:00", null));
+        assertEquals("2024-05-02T04:30:07Z", Timestamps.normalise("2024-05-01T23:00:07-0530", null));
+        assertEquals("2023-12-31T23:00Z", Timestamps.normalise("2024-01-01T00:00+01", null));
+        assertEquals("2024-02-29T23:59:00Z", Timestamps.normalise("2024-03-01T00:00:00+00:01", null));
+        assertEquals(NOON, Timestamps.normalise("2024-05-01T12:00:00-00:00", null));
+        assertEquals(NOON, Timestamps.normalise("2024-05-01t12:00:00z", null));
+        assertEquals("2024-05-01T12:00:00.25Z", Timestamps.normalise("2024-05-01 12:00:00,25 GMT", null));
+        assertEquals("2024-05-01T10:00:00.250000Z", Timestamps.normalise("2024-05-01T12:00:00.250000Z+0200", null), "as mosquitto_sub 2.0 prints it");
+        assertEquals("2024-05-01T12:00:00.000250Z", Timestamps.normalise("1714564800000250", null));
         for (String noon : List.of("Wed, 01 May 2024 12:00:00 GMT", "Wed, 1 May 2024 14:00:00 +0200", "Wed May  1 12:00:00 UTC 2024", "2024/5/1 12:00:00Z", "01.05.2024 12:00:00Z",
                 "20240501T120000Z", "2024-05-01 14:00:00 +0200 CEST", "2024-05-01T14:00:00+02:00[Europe/Berlin]", "2024-05-01  12:00:00 +0000 UTC")) {
-            assertEquals(NOON, Timestamps.normalise(noon), noon);
+            assertEquals(NOON, Timestamps.normalise(noon, null), noon);
         }
-        assertEquals("2024-05-01T12:00:00.000000250Z", Timestamps.normalise("1714564800000000250"));
+        assertEquals("2024-05-01T12:00:00.000000250Z", Timestamps.normalise("1714564800000000250", null));
     }
 
     @Test
@@ -101,9 +101,9 @@ class ReadingTest {
                 "2024-05-01T12:00:00+2", "2024-05-01T12:00:00+25:00", "2024-05-01T12:00:00+02:60", "2024-05-01T12:00:00ZZ",
                 "2024-05-01T12:00:00[UTC]", "+2024-05-01T12:00:00Z", "12024-05-01T12:00:00Z", "0000-01-01T00:00:00+01:00",
                 "9999-12-31T23:59:59-01:00", "2024-05-01T12:00:00+02:0", "2024-05-01T12:00:")) {
-            assertThrows(IllegalArgumentException.class, () -> Timestamps.normalise(time), time);
+            assertThrows(IllegalArgumentException.class, () -> Timestamps.normalise(time, null), time);
         }
-        assertTrue(assertThrows(IllegalArgumentException.class, () -> Timestamps.normalise("2024-05-01T12:00:00"))
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> Timestamps.normalise("2024-05-01T12:00:00", null))
                 .getMessage().contains("has no time zone"));
     }
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.internal.calibration.SeededInput;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.PayloadBuffer;
 
 class CalibratedInputTest {
@@ -62,7 +63,7 @@ class CalibratedInputTest {
     }
 
     private static StdinParser parser(SeededInput input) {
-        return new StdinParser("", true, input.options(), Clock.systemUTC(), new Remarks(line -> { }, line -> { }));
+        return new StdinParser("", true, input.options(), Clock.systemUTC(), new Remarks(line -> { }, line -> { }), FormerIds.NONE);
     }
 
     private static String taken(Consumer<PayloadBuffer> parse) throws InterruptedException {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import sensornet.sensor.Measuring;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SensorOptions;
 
@@ -103,7 +104,8 @@ class DeviceLinesTest {
     void aTopicInFrontOfAMessageMayHaveBlanksButATimeIsNoTopic() throws Exception {
         assertTrue(taken("zigbee2mqtt/Living Room {\"temperature\":1}").get(0).startsWith("zigbee2mqtt.Living-Room-"));
         for (String front : List.of("06:00:00", "2026-03-01 06:00:00", "[06:00:00]", "Received message:")) {
-            assertThrows(IllegalArgumentException.class, () -> new StdinParser(Measuring.CLOCK, log::add).reading(front + " {\"temperature\":1}"), front);
+            assertThrows(IllegalArgumentException.class,
+                    () -> StdinParsers.needingIds(Measuring.CLOCK, log::add).reading(front + " {\"temperature\":1}"), front);
         }
     }
 
@@ -119,7 +121,7 @@ class DeviceLinesTest {
     void linesBeforeTheHeaderDoNotHideIt() {
         for (String file : List.of("Logger: attic 4711|Zeit;Temperatur (\u00b0C)|2024-01-04T11:05:31Z;21,5", "Device name,attic|Serial number,4711|zeit,Temperatur (\u00b0C)|2024-01-04T11:05:31Z,21.5",
                 "sep=;|zeit;temperatur_c|2024-01-04T11:05:31Z;21,5", "# EdfVersion=4.0|# Type=Epoch_UTC,T,RH|zeit,temperatur_c|2024-01-04T11:05:31Z,21.5")) {
-            StdinParser parser = new StdinParser("own", true, SensorOptions.NONE, Measuring.CLOCK, new Remarks(log::add, log::add));
+            StdinParser parser = new StdinParser("own", true, SensorOptions.NONE, Measuring.CLOCK, new Remarks(log::add, log::add), FormerIds.NONE);
             String row = "";
             for (String line : file.split("\\|")) {
                 try {
@@ -142,7 +144,7 @@ class DeviceLinesTest {
         log.clear();
         List<String> rows = new ArrayList<>();
         LinePump pump = new LinePump("x", new ByteArrayInputStream(stream.getBytes(charset)),
-                new StdinParser("own", true, SensorOptions.NONE, Measuring.CLOCK, new Remarks(log::add, log::add)));
+                new StdinParser("own", true, SensorOptions.NONE, Measuring.CLOCK, new Remarks(log::add, log::add), FormerIds.NONE));
         pump.run((payloads, count) -> {
             for (String payload : new String(payloads, StandardCharsets.US_ASCII).split(";")) {
                 rows.add(payload.substring("DATA|".length()).replace("|2026-03-01T06:00:00.000Z|", "|"));

@@ -12,6 +12,7 @@ import sensornet.sensor.TakenReadings;
 import sensornet.sensor.guard.Gate;
 import sensornet.sensor.guard.Ranges;
 import sensornet.sensor.guard.Spells;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.SensorOption;
 import sensornet.sensor.source.SensorOptions;
 
@@ -25,12 +26,13 @@ record Fed(List<String> readings, List<String> said) {
     static Fed follow(String text, String... options) {
         List<String> said = new ArrayList<>();
         Gate gate = new Gate("own", "own", () -> Ranges.PROGRAM, options(options), new Spells("own", said::add, said::add));
-        return of(text, new ProgramLines("own", options(options), Measuring.CLOCK, gate, said::add, said::add), said);
+        return of(text, new ProgramLines("own", options(options), Measuring.CLOCK, gate, said::add, said::add, FormerIds.NONE), said);
     }
 
     static Fed stdin(String text, String... options) {
         List<String> said = new ArrayList<>();
-        return of(text, new StdinParser("own", true, options(options), Measuring.CLOCK, new Remarks(said::add, said::add)), said);
+        return of(text, new StdinParser("own", true, options(options), Measuring.CLOCK, new Remarks(said::add, said::add), FormerIds.NONE),
+                said);
     }
 
     static SensorOptions options(String... options) {

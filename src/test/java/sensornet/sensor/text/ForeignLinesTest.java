@@ -149,7 +149,7 @@ class ForeignLinesTest {
     private List<String> taken(String stream) throws Exception {
         List<String> rows = new ArrayList<>();
         LinePump pump = new LinePump("x", new ByteArrayInputStream(stream.getBytes(StandardCharsets.UTF_8)),
-                new StdinParser(Measuring.CLOCK, log::add));
+                StdinParsers.needingIds(Measuring.CLOCK, log::add));
         pump.run((payloads, count) -> {
             for (String payload : new String(payloads, StandardCharsets.US_ASCII).split(";")) {
                 rows.add(payload.substring("DATA|".length()));

@@ -10,6 +10,7 @@ import sensornet.sensor.Measuring;
 import sensornet.sensor.guard.Gate;
 import sensornet.sensor.guard.Ranges;
 import sensornet.sensor.guard.Spells;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.SensorOptions;
 
 /** Fuzz target: what a sensor's program prints, and what another peer's page answers. As {@link StdinFuzz}. */
@@ -20,7 +21,7 @@ public final class JsonFuzz {
     public static void fuzzerTestOneInput(byte[] stream) {
         Spells spells = new Spells("radio", line -> { }, line -> { });
         ProgramLines lines = new ProgramLines("radio", SensorOptions.NONE, Measuring.CLOCK,
-                new Gate("radio", "radio", () -> Ranges.PROGRAM, SensorOptions.NONE, spells), line -> { }, line -> { });
+                new Gate("radio", "radio", () -> Ranges.PROGRAM, SensorOptions.NONE, spells), line -> { }, line -> { }, FormerIds.NONE);
         try {
             new LinePump("fuzz", new ByteArrayInputStream(stream), lines).run(StdinFuzz::taken);
         } catch (IOException | InterruptedException e) {

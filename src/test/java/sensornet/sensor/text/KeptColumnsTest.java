@@ -136,7 +136,7 @@ class KeptColumnsTest {
             parser.reading("{\"name\":\"" + id + "\",\"temp\":-22}");
             for (StdinParser each : List.of(parser, start())) {
                 assertEquals(Map.of("freezer_temp", "-3"), each.reading("{\"name\":\"" + id + "\",\"freezer_temp\":-3}").further());
-                LiveCatalog catalog = LiveCatalog.following(logbook, stopped -> { });
+                LiveCatalog catalog = LiveCatalog.following(logbook, stopped -> { }, null);
                 assertEquals(List.of("freezer_temp"), catalog.rivals(id, "temperature_c"), id);
                 assertEquals(Map.of(), catalog.get().titles(List.of(id)), "temp is not found as freezer_temp");
             }
@@ -184,7 +184,7 @@ class KeptColumnsTest {
         String celsius = start().reading("{\"freezer_temp_f\":5}").temperature();
         CommittedReading reading = new CommittedReading(1, "own", "2026-03-01T06:00:00Z",
                 List.of(new CommittedReading.Value("temperature_c", celsius)), "a/1", 1);
-        assertEquals(5, LiveCatalog.following(logbook, stopped -> { }).value(reading, "freezer_temp_f"));
+        assertEquals(5, LiveCatalog.following(logbook, stopped -> { }, null).value(reading, "freezer_temp_f"));
     }
 
     /** Each probe is the last digit of its serial number, and has that temperature. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import sensornet.payload.Payload;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.SensorOption;
 import sensornet.sensor.source.SensorOptions;
 
@@ -64,7 +65,7 @@ class LinesTableTest {
     }
 
     private static String recorded(String input, SensorOptions options) {
-        StdinParser parser = new StdinParser("own", false, options, CLOCK, new Remarks(line -> { }, line -> { }));
+        StdinParser parser = new StdinParser("own", false, options, CLOCK, new Remarks(line -> { }, line -> { }), FormerIds.NONE);
         String result = "- | | | | nothing";
         for (String line : input.startsWith("{\n") ? List.of(input) : input.lines().toList()) {
             try {

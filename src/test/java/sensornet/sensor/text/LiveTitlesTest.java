@@ -267,7 +267,7 @@ class LiveTitlesTest {
                 .collect(Collectors.joining(",", "{\"sensors\":[", "]}\n"));
         TakenReadings taken = new TakenReadings();
         new StdinSource(new ByteArrayInputStream(line.repeat(10).getBytes(StandardCharsets.UTF_8)), "own", SensorOptions.NONE,
-                Measuring.CLOCK).run(taken);
+                Measuring.CLOCK, FormerIds.NONE).run(taken);
         assertEquals(7000, taken.payloads().size());
     }
 }

@@ -14,6 +14,7 @@ import sensornet.sensor.TakenReadings;
 import sensornet.sensor.guard.Gate;
 import sensornet.sensor.guard.Ranges;
 import sensornet.sensor.guard.Spells;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.PayloadBuffer;
 import sensornet.sensor.source.SensorOptions;
 
@@ -22,7 +23,7 @@ class ProgramLinesTest {
     private final List<String> log = new ArrayList<>();
     private final Spells spells = new Spells("radio", log::add, log::add);
     private final ProgramLines lines = new ProgramLines("radio", SensorOptions.NONE, Measuring.CLOCK,
-            new Gate("radio", "radio", () -> Ranges.PROGRAM, SensorOptions.NONE, spells), log::add, log::add);
+            new Gate("radio", "radio", () -> Ranges.PROGRAM, SensorOptions.NONE, spells), log::add, log::add, FormerIds.NONE);
 
     @Test
     void modelIdAndChannelOfARadioSensorMakeItsId() {

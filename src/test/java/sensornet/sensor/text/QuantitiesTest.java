@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import sensornet.sensor.Measuring;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.SensorOption;
 import sensornet.sensor.source.SensorOptions;
 
@@ -44,7 +45,7 @@ class QuantitiesTest {
         assertEquals(List.of("own|21.5||"), taken("temperature_c\n21.5"));
         assertEquals(List.of("own||||co2_ppm=612"), taken("co2_ppm\n612"));
         assertEquals(List.of("own||||illuminance_lux=300|power_w=5"), taken("power_w,illuminance_lux\n5,300"));
-        StdinParser parser = new StdinParser(Measuring.CLOCK, log::add);
+        StdinParser parser = StdinParsers.needingIds(Measuring.CLOCK, log::add);
         assertThrows(IllegalArgumentException.class, () -> parser.reading("temp,,nan,nan,nan"), "no value, and no header");
         assertEquals("temp", parser.reading("temp,,1,,").sensor());
     }
@@ -54,7 +55,7 @@ class QuantitiesTest {
         assertEquals(List.of("g|21.5||1013.25|co2=612", "g|-0.50||", "h|1||"), taken("sensor_id;timestamp;temperature;pressure;co2\ng;;21,5;1013,25;612\n"
                 + "\"g\";;-0,50;;\nsensor_id,timestamp,temperature\nh,,1"));
         assertEquals(List.of("own|21.5|40|"), taken("Temperature (\u00b0C)\tHumidity (%)\n21,5\t40"));
-        StdinParser parser = new StdinParser(Measuring.CLOCK, log::add);
+        StdinParser parser = StdinParsers.needingIds(Measuring.CLOCK, log::add);
         String refused = assertThrows(IllegalArgumentException.class, () -> parser.reading("g;2026-03-01T06:00:00Z;21,5;40;")).getMessage();
         assertEquals("values with ; between them need a header in front that names them", refused);
     }
@@ -93,7 +94,7 @@ class QuantitiesTest {
 
     @Test
     void aRemarkInTheMiddleOfAFileIsNoHeader() throws Exception {
-        StdinParser parser = new StdinParser(Measuring.CLOCK, log::add);
+        StdinParser parser = StdinParsers.needingIds(Measuring.CLOCK, log::add);
         assertEquals("s", parser.reading("s,,1,,").sensor());
         assertThrows(IllegalArgumentException.class, () -> parser.reading("Temperature, as the new probe measures it"));
         assertEquals("s", parser.reading("s,,1,,").sensor());
@@ -324,7 +325,7 @@ class QuantitiesTest {
     void anOldTimeInAnotherFormIsRefusedAndNotReplacedByThePresentOne() {
         for (String file : List.of("Datum;Temperatur;Luftfeuchte\n01.03.2026 06:00;21,5;46", "Horodatage;Humidit\u00e9 (%)\n01/03/2026 06:00;46",
                 "When,Temperature\n3/1/26 6:00,21.5", "Datum;Uhrzeit;Temperatur (\u00b0C);Feuchte (%)\n2026-03-01;06:00:00;21,5;46")) {
-            StdinParser parser = new StdinParser(Measuring.CLOCK, log::add);
+            StdinParser parser = StdinParsers.needingIds(Measuring.CLOCK, log::add);
             assertNull(parser.reading(file.lines().findFirst().orElseThrow()), "a header");
             String refused = assertThrows(IllegalArgumentException.class, () -> parser.reading(file.lines().skip(1).findFirst().orElseThrow()), file).getMessage();
             assertTrue(refused.contains("is not an ISO-8601 time") || refused.contains("has no time zone"), refused);
@@ -355,7 +356,7 @@ class QuantitiesTest {
     /** {@code printf ',,%.1f,,'} in a country with decimal commas: 21 degrees and a humidity of 5 % would be wrong. */
     @Test
     void aDecimalCommaIsNotTakenForTheNextValue() throws Exception {
-        StdinParser parser = new StdinParser(Measuring.CLOCK, log::add);
+        StdinParser parser = StdinParsers.needingIds(Measuring.CLOCK, log::add);
         for (String line : List.of("s,,21,5,,", "s,,21,5,46,")) {
             assertEquals("21,5 may be one number with a decimal comma, or two values: write 21.5, or no comma after the pressure",
                     assertThrows(IllegalArgumentException.class, () -> parser.reading(line), line).getMessage());
@@ -397,7 +398,7 @@ class QuantitiesTest {
 
     @Test
     void theLastRowOfASpreadsheetIsNoReading() {
-        StdinParser parser = new StdinParser(Measuring.CLOCK, log::add);
+        StdinParser parser = StdinParsers.needingIds(Measuring.CLOCK, log::add);
         parser.reading("sensor_id,timestamp,temperature_c,co2_ppm");
         assertEquals("Total", parser.reading("Total,,3,612").sensor(), "a power meter, as it measures");
         parser.reading("a,2026-03-01T06:00:00Z,4.8,612");
@@ -431,7 +432,7 @@ class QuantitiesTest {
         }
         List<String> rows = new ArrayList<>();
         LinePump pump = new LinePump("x", new ByteArrayInputStream(stream.getBytes(StandardCharsets.UTF_8)),
-                new StdinParser("own", true, new SensorOptions(all), Measuring.CLOCK, new Remarks(log::add, log::add)));
+                new StdinParser("own", true, new SensorOptions(all), Measuring.CLOCK, new Remarks(log::add, log::add), FormerIds.NONE));
         pump.run((payloads, count) -> {
             for (String payload : new String(payloads, StandardCharsets.US_ASCII).split(";")) {
                 rows.add(payload.substring("DATA|".length()).replace("|2026-03-01T06:00:00.000Z|", "|").replace("|2026-03-01T06:00:00Z|", "|"));

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.sensor.Measuring;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SensorOption;
 import sensornet.sensor.source.SensorOptions;
@@ -283,7 +284,7 @@ class SpellingsTest {
     private String taken(String lines, String... options) {
         log.clear();
         SensorOptions all = new SensorOptions(List.of(options).stream().map(option -> SensorOption.parse(option, Duration::parse)).toList());
-        StdinParser parser = new StdinParser("own", true, all, Measuring.CLOCK, new Remarks(log::add, log::add));
+        StdinParser parser = new StdinParser("own", true, all, Measuring.CLOCK, new Remarks(log::add, log::add), FormerIds.NONE);
         Reading last = null;
         for (String line : lines.split("\n")) {
             last = parser.reading(line);

@@ -35,7 +35,7 @@ public final class StdinFuzz {
     }
 
     public static void fuzzerTestOneInput(byte[] stream) {
-        LinePump pump = new LinePump("fuzz", new ByteArrayInputStream(stream), new StdinParser(CLOCK, said -> { }));
+        LinePump pump = new LinePump("fuzz", new ByteArrayInputStream(stream), StdinParsers.needingIds(CLOCK, said -> { }));
         try {
             pump.run((payloads, count) -> taken(payloads, count));
         } catch (IOException | InterruptedException e) {
@@ -49,7 +49,7 @@ public final class StdinFuzz {
         if (line.length > LinePump.MAX_LINE) {
             return;
         }
-        StdinParser parser = new StdinParser(CLOCK, said -> { });
+        StdinParser parser = StdinParsers.needingIds(CLOCK, said -> { });
         PayloadBuffer fast = new PayloadBuffer();
         PayloadBuffer careful = new PayloadBuffer();
         if (parser.fast(line, 0, line.length, fast)) {

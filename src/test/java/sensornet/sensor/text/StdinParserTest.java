@@ -19,7 +19,7 @@ class StdinParserTest {
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2024-05-01T12:00:00.25Z"), ZoneOffset.UTC);
     private static final String GOOD = "DATA|s1|2024-01-01T00:00:00Z|4.0||1016.6";
 
-    private final StdinParser parser = new StdinParser(CLOCK, line -> { });
+    private final StdinParser parser = StdinParsers.needingIds(CLOCK, line -> { });
     private final PayloadBuffer buffer = new PayloadBuffer();
 
     @Test

@@ -29,6 +29,7 @@ import sensornet.sensor.SensorSpec;
 import sensornet.sensor.Sensors;
 import sensornet.sensor.TakenReadings;
 import sensornet.sensor.device.Sysfs;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.SensorOptions;
 
 class StdinSourceTest {
@@ -78,7 +79,7 @@ class StdinSourceTest {
                 throw new IOException("Stream closed");
             }
         };
-        assertThrows(IOException.class, () -> new StdinSource(closed, "p", SensorOptions.NONE, Clock.systemUTC()).run(taken));
+        assertThrows(IOException.class, () -> new StdinSource(closed, "p", SensorOptions.NONE, Clock.systemUTC(), FormerIds.NONE).run(taken));
         assertEquals(FULL_PIPE, taken.payloads().size());
     }
 
@@ -98,7 +99,7 @@ class StdinSourceTest {
                 return available;
             }
         };
-        assertDoesNotThrow(() -> new StdinSource(in, "p", SensorOptions.NONE, Clock.systemUTC()).run(taken));
+        assertDoesNotThrow(() -> new StdinSource(in, "p", SensorOptions.NONE, Clock.systemUTC(), FormerIds.NONE).run(taken));
         assertEquals(FULL_PIPE, taken.payloads().size());
         return counts;
     }
@@ -218,7 +219,7 @@ class StdinSourceTest {
             }
         };
         long[] put = new long[1];
-        new StdinSource(in, "p", SensorOptions.NONE, Clock.systemUTC()).run((b, n) -> {
+        new StdinSource(in, "p", SensorOptions.NONE, Clock.systemUTC(), FormerIds.NONE).run((b, n) -> {
             assertTrue(read[0] - put[0] <= 2L * Run.MAX_BYTES, "read ahead " + (read[0] - put[0]));
             put[0] += b.length;
         });
@@ -229,8 +230,8 @@ class StdinSourceTest {
     void aStoppedSourceTakesNothingMore() {
         Thread.currentThread().interrupt();
         TakenReadings taken = new TakenReadings();
-        assertThrows(InterruptedException.class, () -> new StdinSource(
-                new ByteArrayInputStream(bytes("s1,,1,,\n")), "p", SensorOptions.NONE, Clock.systemUTC()).run(taken));
+        assertThrows(InterruptedException.class, () -> new StdinSource(new ByteArrayInputStream(bytes("s1,,1,,\n")), "p",
+                SensorOptions.NONE, Clock.systemUTC(), FormerIds.NONE).run(taken));
         assertFalse(Thread.currentThread().isInterrupted());
         assertTrue(taken.puts.isEmpty());
     }
@@ -262,12 +263,13 @@ class StdinSourceTest {
                 throw new IOException("Input/output error");
             }
         };
-        assertThrows(IOException.class, () -> new StdinSource(broken, "p", SensorOptions.NONE, Clock.systemUTC()).run(new TakenReadings()));
+        assertThrows(IOException.class, () -> new StdinSource(broken, "p", SensorOptions.NONE, Clock.systemUTC(),
+                FormerIds.NONE).run(new TakenReadings()));
     }
 
     private static TakenReadings run(InputStream in) throws Exception {
         TakenReadings taken = new TakenReadings();
-        new StdinSource(in, "p", SensorOptions.NONE, Clock.systemUTC()).run(taken);
+        new StdinSource(in, "p", SensorOptions.NONE, Clock.systemUTC(), FormerIds.NONE).run(taken);
         return taken;
     }
 

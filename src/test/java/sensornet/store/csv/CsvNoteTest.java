@@ -106,11 +106,11 @@ class CsvNoteTest {
         f.execute(new StoreOp.Trim(60));
         f.finish();
         assertRestartsWhole();
-        f.execute(new StoreOp.Cut(150));
+        f.execute(new StoreOp.Cut(150, null));
         all.subList(150, 220).clear();
         rows(100, "|lux=5");
         assertRestartsWhole();
-        f.execute(new StoreOp.Cut(170));
+        f.execute(new StoreOp.Cut(170, null));
         all.subList(170, 250).clear();
         assertRestartsWhole();
     }

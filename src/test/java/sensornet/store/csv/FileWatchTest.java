@@ -36,6 +36,7 @@ import sensornet.store.RealDisk;
 import sensornet.store.RecordedEvents;
 import sensornet.store.Store;
 import sensornet.store.StoreFixture;
+import sensornet.store.Stores;
 
 /** A running peer's files are removed or changed by somebody else; two sensors send in turn, a reading a second. */
 @FullTier
@@ -55,7 +56,7 @@ class FileWatchTest {
         data = dir.resolve("data/p");
         directory = DataDirectory.lock(data);
         store = new Store(directory.disk(), true, false, () -> nanos, System::currentTimeMillis, null, 2_000);
-        store.open();
+        store.open(0);
         store.execute(new StoreOp.Promised(new ViewId(1, A), History.FULL, 1), events);
         store.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)), events);
         rows(100);
@@ -77,11 +78,11 @@ class FileWatchTest {
     private void row() throws IOException {
         int n = payloads.size() + 1;
         payloads.add(payload("s" + n % 2, n));
-        store.execute(new StoreOp.Append(new Entries(n, StoreFixture.run(A, n, payloads.get(n - 1)))), events);
+        store.execute(new StoreOp.Append(new Entries(n, StoreFixture.run(A, n, payloads.get(n - 1))), false), events);
         store.execute(new StoreOp.Commit(n), events);
         store.sync();
-        while (store.deliver(7)) {
-            assertTrue(store.hasBacklog());
+        while (Stores.deliver(store, 7)) {
+            assertTrue(Stores.hasBacklog(store));
         }
     }
 
@@ -110,7 +111,7 @@ class FileWatchTest {
             store.execute(new StoreOp.Trim(before), events);
             store.sync();
             for (int i = 0; i < steps; i++) {
-                store.deliver(7);
+                Stores.deliver(store, 7);
             }
             FileChanges.PATIENT.delete(data.resolve(steps % 2 == 0 ? "s0.csv" : "s1.csv"));
             rows(2);
@@ -137,7 +138,7 @@ class FileWatchTest {
         do {
             nanos += 1_000_000_000;
             store.execute(new StoreOp.Park(List.of()), events);
-            store.deliver(2);
+            Stores.deliver(store, 2);
             pieces++;
         } while (!Files.exists(data.resolve("s0.csv")) && pieces < 1_000);
         assertTrue(pieces > 5 && pieces < 20, "pieces: " + pieces);
@@ -224,7 +225,7 @@ class FileWatchTest {
     private void assertRestartsWhole() throws IOException {
         store.close();
         store = new Store(directory.disk(), true, false, () -> nanos, System::currentTimeMillis, null, 2_000);
-        assertEquals(payloads.size(), store.open().log().committed());
+        assertEquals(payloads.size(), store.open(0).log().committed());
         assertWhole();
         assertFalse(Files.exists(data.resolve("damaged-1")));
         assertTrue(Files.exists(data.resolve(KeepMark.NAME)), "still nobody may clear it");
@@ -261,7 +262,7 @@ class FileWatchTest {
     @Test
     void aFileThatIsNotOpenIsRemovedBeforeACut() throws IOException {
         for (int last = 99; last >= 98; last--) {
-            store.execute(new StoreOp.Cut(last), events);
+            store.execute(new StoreOp.Cut(last, null), events);
             payloads.remove(last);
             FileChanges.PATIENT.delete(data.resolve("s1.csv"));
         }
@@ -275,11 +276,11 @@ class FileWatchTest {
         nanos += 2_000_000_000L;
         store.execute(new StoreOp.Commit(payloads.size()), events);
         payloads.add(payload("s1", 101));
-        store.execute(new StoreOp.Append(new Entries(101, StoreFixture.run(A, 101, payloads.get(100)))), events);
+        store.execute(new StoreOp.Append(new Entries(101, StoreFixture.run(A, 101, payloads.get(100))), false), events);
         store.execute(new StoreOp.Commit(101), events);
         store.sync();
-        assertTrue(store.deliver(3), "some of it");
-        store.execute(new StoreOp.Cut(60), events);
+        assertTrue(Stores.deliver(store, 3), "some of it");
+        store.execute(new StoreOp.Cut(60, null), events);
         payloads.subList(60, 101).clear();
         rows(5);
         assertWhole();
@@ -305,7 +306,7 @@ class FileWatchTest {
         Path theirs = Files.copy(data.resolve("s0.csv"), data.resolve("K\u00fcche.csv"));
         store.close();
         store = new Store(directory.disk(), true, false, () -> nanos, System::currentTimeMillis, null, 2_000);
-        store.open();
+        store.open(0);
         assertTrue(Files.exists(theirs));
         Files.delete(theirs);
         assertWhole();
@@ -322,7 +323,7 @@ class FileWatchTest {
         assertRowsBeside(name);
         store.close();
         store = new Store(directory.disk(), true, false, () -> nanos, System::currentTimeMillis, null, 2_000);
-        store.open();
+        store.open(0);
         rows(3);
         assertRowsBeside(name);
         store.execute(new StoreOp.Trim(50), events);
@@ -360,7 +361,7 @@ class FileWatchTest {
             }
         };
         store = new Store(disk, true, false, () -> nanos, System::currentTimeMillis, null, 1_000_000);
-        store.open();
+        store.open(0);
         FileChanges.PATIENT.delete(data.resolve("s0.csv"));
         rows(60);
         assertTrue(attempts[0] > 3 && attempts[0] < 10, "attempts: " + attempts[0]);
@@ -376,8 +377,8 @@ class FileWatchTest {
         FileChanges.PATIENT.delete(data.resolve("s1.csv"));
         nanos += 1_000_000_000;
         store.execute(new StoreOp.Park(List.of()), events);
-        while (store.deliver(1)) {
-            assertTrue(store.hasBacklog());
+        while (Stores.deliver(store, 1)) {
+            assertTrue(Stores.hasBacklog(store));
         }
         assertWhole();
     }
@@ -391,8 +392,8 @@ class FileWatchTest {
         assertFalse(store.isLookDue(true));
         nanos += 1_000_000_000;
         assertTrue(store.isLookDue(true));
-        while (store.deliver(7)) {
-            assertTrue(store.hasBacklog());
+        while (Stores.deliver(store, 7)) {
+            assertTrue(Stores.hasBacklog(store));
         }
         assertWhole();
         assertFalse(store.isLookDue(true));

@@ -51,7 +51,7 @@ class FormatVersionTest {
         f.execute(new StoreOp.Mark(mark(1, 1)));
         f.append(1, run(A, 1, 10));
         f.commit(7);
-        f.execute(new StoreOp.Cut(7));
+        f.execute(new StoreOp.Cut(7, null));
     }
 
     @Test
@@ -61,7 +61,7 @@ class FormatVersionTest {
             assertTrue(f.text(name).startsWith(FIRST), name);
             assertEquals(f.text(name).lastIndexOf(" F "), FIRST.indexOf(" F "), name + ": once");
         }
-        f.execute(new StoreOp.Cut(0));
+        f.execute(new StoreOp.Cut(0, null));
         assertEquals(FIRST + sealed("C 0"), f.text("journal"));
         assertEquals(History.FULL, f.reopen().history());
         assertEquals(10, f.kept(1 << 20).size());
@@ -88,7 +88,7 @@ class FormatVersionTest {
         f.execute(new StoreOp.Trim(4));
         f.finish();
         assertTrue(f.text("journal").contains(sealed("F 3")));
-        f.execute(new StoreOp.Cut(0));
+        f.execute(new StoreOp.Cut(0, null));
         assertFalse(f.text("journal").contains(" F 3"));
     }
 

@@ -16,6 +16,7 @@ import sensornet.model.JournalRecord;
 import sensornet.store.MemoryDisk;
 import sensornet.store.RecordedEvents;
 import sensornet.store.Store;
+import sensornet.store.Stores;
 
 /**
  * Fuzz target: a data directory of any bytes. A start ends, throws nothing, and what it recovers can be read back, is
@@ -57,8 +58,8 @@ public final class JournalFuzz {
     }
 
     private static Recovered start(MemoryDisk disk) throws IOException {
-        Store store = new Store(disk, true, false);
-        Recovered recovered = store.open();
+        Store store = Stores.on(disk, true, false);
+        Recovered recovered = store.open(0);
         long last = recovered.log().last();
         check(recovered.log().committed() <= last, "committed above the end");
         long next = recovered.log().trimmed() + 1;
@@ -66,8 +67,8 @@ public final class JournalFuzz {
             next = readPiece(store, next);
         }
         check(next == last + 1, "read up to " + next + " of " + last);
-        while (store.hasBacklog()) {
-            store.deliver(100);
+        while (Stores.hasBacklog(store)) {
+            Stores.deliver(store, 100);
         }
         readKept(store);
         store.close();

@@ -7,6 +7,7 @@ import sensornet.store.Disk;
 import sensornet.store.RecordedEvents;
 import sensornet.store.Store;
 import sensornet.store.StoreFixture;
+import sensornet.store.Stores;
 
 /** Data directories for tests of other packages. */
 public final class JournalSamples {
@@ -15,29 +16,29 @@ public final class JournalSamples {
 
     /** Removes the oldest readings. */
     public static void trim(Disk disk, long upTo) throws IOException {
-        Store store = new Store(disk, true, false);
-        store.open();
+        Store store = Stores.on(disk, true, false);
+        store.open(0);
         store.execute(new StoreOp.Trim(upTo), new RecordedEvents());
         store.sync();
-        while (store.hasBacklog()) {
-            store.deliver(100);
+        while (Stores.hasBacklog(store)) {
+            Stores.deliver(store, 100);
         }
         store.close();
     }
 
     /** Readings of s1, then of s2, all of them committed and shown. */
     public static void write(Disk disk, int ofFirst, int ofSecond) throws IOException {
-        Store store = new Store(disk, true, false);
+        Store store = Stores.on(disk, true, false);
         RecordedEvents events = new RecordedEvents();
-        store.open();
+        store.open(0);
         store.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)), events);
         for (int n = 1; n <= ofFirst + ofSecond; n++) {
             String payload = StoreFixture.payload(n <= ofFirst ? "s1" : "s2", n);
-            store.execute(new StoreOp.Append(new Entries(n, StoreFixture.run(StoreFixture.A, n, payload))), events);
+            store.execute(new StoreOp.Append(new Entries(n, StoreFixture.run(StoreFixture.A, n, payload)), false), events);
         }
         store.execute(new StoreOp.Commit(ofFirst + ofSecond), events);
         store.sync();
-        store.deliver(ofFirst + ofSecond);
+        Stores.deliver(store, ofFirst + ofSecond);
         store.close();
     }
 }

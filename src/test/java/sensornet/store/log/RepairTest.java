@@ -215,7 +215,6 @@ class RepairTest extends DamagedRecord {
             harm(harm, Journal.NAME, seed < 2 ? 0 : random.nextInt(f.text(Journal.NAME).indexOf(" E ")), random);
             assertNothingIsLost("seed " + seed);
             assertEquals(sound.views().subList(0, 2), f.recovered.log().views().subList(0, 2));
-            assertTrue(f.recovered.further());
         }
     }
 

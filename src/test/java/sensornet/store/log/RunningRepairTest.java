@@ -20,6 +20,7 @@ import sensornet.journal.StoreOp;
 import sensornet.model.History;
 import sensornet.store.MemoryDisk;
 import sensornet.store.StoreFixture;
+import sensornet.store.Stores;
 
 /** A running store finds damage and repairs it. */
 class RunningRepairTest extends DamagedRecord {
@@ -35,7 +36,7 @@ class RunningRepairTest extends DamagedRecord {
             f.finish();
             assertEquals(List.of("repaired a damaged part of its journal"), f.told);
         }
-        assertFalse(f.store.hasBacklog());
+        assertFalse(Stores.hasBacklog(f.store));
         assertEquals(all, f.payloads(1 << 20));
     }
 
@@ -90,13 +91,13 @@ class RunningRepairTest extends DamagedRecord {
         harmInPlace(Harm.BIT, size / 2, new Random(1));
         List<Long> handed = new ArrayList<>();
         Journal journal = new Journal(f.disk, false, UNSEALED);
-        assertTrue(journal.open());
+        assertTrue(journal.open(false));
         harmInPlace(Harm.BIT, size / 3, new Random(1));
         journal.forEachReading(5, sound.last(), (seq, row) -> handed.add(seq));
         assertEquals(LongStream.rangeClosed(5, sound.last()).boxed().toList(), handed);
         f.reopen();
         harmInPlace(Harm.BIT, f.disk.content(Journal.NAME).length - 500, new Random(1));
-        f.execute(new StoreOp.Cut(100));
+        f.execute(new StoreOp.Cut(100, null));
         assertEquals(all.subList(0, 100), f.payloads(1 << 20));
     }
 
@@ -107,7 +108,7 @@ class RunningRepairTest extends DamagedRecord {
         rows.keySet().forEach(name -> f.disk.rot(name, f.text(name).replace(".50,", ".51,").getBytes(StandardCharsets.US_ASCII)));
         for (int round = 0; round < 2; round++) {
             f.nanos += Duration.ofMinutes(1).toNanos();
-            assertFalse(f.store.hasBacklog());
+            assertFalse(Stores.hasBacklog(f.store));
             f.store.checkSoon();
             f.finish();
             assertEquals(List.of("could not repair its damaged journal: make sure that its disk has room, and restart it"), f.told);
@@ -140,7 +141,7 @@ class RunningRepairTest extends DamagedRecord {
             record(15, UNSEALED);
             f = new StoreFixture(f.disk, false, 3_000);
             for (int step = 0; step < steps; step++) {
-                f.store.deliver(3);
+                Stores.deliver(f.store, 3);
             }
             harmInPlace(Harm.BIT, f.disk.content(Journal.NAME).length - 500, new Random(1));
             assertEquals(all, f.payloads(1 << 20));

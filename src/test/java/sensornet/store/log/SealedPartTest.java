@@ -88,7 +88,7 @@ class SealedPartTest {
     void aCutGoesIntoSealedFiles() throws IOException {
         for (int to : new int[] {333, 100, 99, 1, 0}) {
             int before = f.payloads(1 << 20).size();
-            f.execute(new StoreOp.Cut(to));
+            f.execute(new StoreOp.Cut(to, null));
             assertEquals(before - to, f.events.lastCut().cutEntries());
             assertEquals(before - to, f.events.lastCut().cutRows());
             assertEquals(StoreFixture.hash(all.subList(0, to)), f.events.lastCut().state().hash());
@@ -128,7 +128,7 @@ class SealedPartTest {
             f.commit(700 + i);
         }
         assertEquals(701, part(0).first());
-        f.execute(new StoreOp.Cut(700));
+        f.execute(new StoreOp.Cut(700, null));
         f.append(701, run(A, 401, 401));
         f.commit(701);
         assertEquals(701, f.reopen().log().last());
@@ -318,7 +318,6 @@ class SealedPartTest {
         long last = part(sealed().size() - 1).last();
         f.disk.remove("journal");
         assertEquals(last, f.reopen().log().last());
-        assertTrue(f.recovered.further());
         assertEquals(History.NONE, f.recovered.history());
         assertEquals(all.subList(0, (int) last), f.payloads(1 << 20));
         assertEquals(last, f.reopen().log().last());
@@ -375,6 +374,5 @@ class SealedPartTest {
         plain.disk.remove(parts.get(1).name());
         withoutRows(plain, parts.get(1));
         assertEquals(parts.get(0).last(), plain.reopen().log().last());
-        assertFalse(plain.recovered.further());
     }
 }

@@ -39,7 +39,6 @@ class TailRepairTest extends DamagedRecord {
                 f.finish();
                 assertEquals(all, f.payloads(1 << 20));
                 assertEquals(rows, f.actualCsv());
-                assertTrue(f.recovered.further());
             }
             assertThat(f.disk.list()).doesNotContain("orphaned-rows-1");
         }

@@ -28,7 +28,7 @@ class YieldingTest {
         StoreFixture f = new StoreFixture();
         f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         f.append(1, cut);
-        f.execute(new StoreOp.Cut(0));
+        f.execute(new StoreOp.Cut(0, null));
         f.execute(new StoreOp.Mark(StoreFixture.mark(2, 1)));
         f.append(1, winner);
         f.commit(winner.count());
@@ -53,7 +53,7 @@ class YieldingTest {
         f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         f.append(1, of(STAND_IN, 2));
         f.append(2, of(A, 2, 3));
-        f.execute(new StoreOp.Cut(1));
+        f.execute(new StoreOp.Cut(1, null));
         assertEquals(List.of("a:2"), f.kept(1 << 20));
         assertTrue(f.events.lastKept().leavesGaps());
     }

@@ -31,7 +31,7 @@ class LogbookFileTest {
         found.clear();
         EventLog log = new EventLog();
         LogbookFile file = new LogbookFile(disk);
-        file.open(event -> log.recover(event) && found.add(EventText.encode(event)));
+        file.open(event -> log.recover(event) && found.add(EventText.encode(event)), bytes -> List.of());
         return file;
     }
 

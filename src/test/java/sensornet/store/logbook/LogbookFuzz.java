@@ -30,7 +30,7 @@ public final class LogbookFuzz {
         EventLog log = new EventLog();
         List<String> found = new ArrayList<>();
         try (LogbookFile file = new LogbookFile(disk)) {
-            file.open(event -> log.recover(event) && found.add(EventText.encode(event)));
+            file.open(event -> log.recover(event) && found.add(EventText.encode(event)), bytes -> List.of());
             List<String> read = new ArrayList<>();
             while (read.size() < file.count()) {
                 assertHolds(read.addAll(file.read(read.size())), "nothing is read at " + read.size());

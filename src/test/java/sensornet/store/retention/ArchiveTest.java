@@ -39,6 +39,7 @@ import sensornet.store.RealDisk;
 import sensornet.store.RecordedEvents;
 import sensornet.store.Store;
 import sensornet.store.StoreFixture;
+import sensornet.store.Stores;
 import sensornet.store.csv.CsvCheck;
 import sensornet.store.file.ChangedByOthers;
 import sensornet.store.file.SideFile;
@@ -171,12 +172,12 @@ class ArchiveTest {
     }
 
     private static void showTwentyRows(Store store, RecordedEvents events) throws IOException {
-        store.open();
+        store.open(0);
         store.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)), events);
-        store.execute(new StoreOp.Append(new Entries(1, StoreFixture.run(StoreFixture.A, 1, 20))), events);
+        store.execute(new StoreOp.Append(new Entries(1, StoreFixture.run(StoreFixture.A, 1, 20)), false), events);
         store.execute(new StoreOp.Commit(20), events);
         store.sync();
-        store.deliver(100);
+        Stores.deliver(store, 100);
     }
 
     @Test
@@ -190,9 +191,9 @@ class ArchiveTest {
         store.execute(new StoreOp.Trim(10), events);
         for (int i = 0; i < 3; i++) {
             nanos += 2 * 60_000_000_000L;
-            store.deliver(100);
+            Stores.deliver(store, 100);
             await(archive);
-            assertFalse(store.hasBacklog(), "it waits");
+            assertFalse(Stores.hasBacklog(store), "it waits");
         }
         assertTrue(store.trimTrouble().startsWith("the archive " + dir.resolve("archive") + " cannot be written: "), store.trimTrouble());
         assertEquals(List.of(), events.trimmed);
@@ -201,11 +202,11 @@ class ArchiveTest {
         Files.delete(dir.resolve("archive"));
         nanos += 2 * 60_000_000_000L;
         assertTrue(store.isLookDue(true));
-        store.deliver(100);
+        Stores.deliver(store, 100);
         assertEquals(List.of(), events.trimmed);
         await(archive);
-        while (store.deliver(100)) {
-            assertTrue(store.hasBacklog());
+        while (Stores.deliver(store, 100)) {
+            assertTrue(Stores.hasBacklog(store));
         }
         assertNull(store.trimTrouble());
         assertEquals(List.of(10L), events.trimmed);
@@ -231,7 +232,7 @@ class ArchiveTest {
         showTwentyRows(before, new RecordedEvents());
         before.close();
         Store store = store(archive);
-        store.open();
+        store.open(0);
         await(archive);
         assertWholeAfterAChange(store, archive, new RecordedEvents());
     }
@@ -242,13 +243,13 @@ class ArchiveTest {
         Files.writeString(file, all.replaceFirst("\n3,.*", ""));
         store.execute(new StoreOp.Trim(10), events);
         for (int i = 0; i < 100 && events.trimmed.isEmpty(); i++) {
-            store.deliver(100);
+            Stores.deliver(store, 100);
             await(archive);
             nanos += 60_000_000_000L;
         }
         assertEquals(List.of(10L), events.trimmed);
-        while (store.deliver(100)) {
-            assertTrue(store.hasBacklog());
+        while (Stores.deliver(store, 100)) {
+            assertTrue(Stores.hasBacklog(store));
         }
         assertEquals(all, unpacked(Files.readAllBytes(dir.resolve("archive/2026-01/s1.csv.gz")))
                 + Files.readString(file).substring(HEADER.length() + 1));
@@ -266,12 +267,12 @@ class ArchiveTest {
         Path file = dir.resolve("p1/s1.csv");
         Files.writeString(file, Files.readString(file).replace(',', ';'));
         store.execute(new StoreOp.Adopt(new Base(100, 7, StoreFixture.mark(2, 50), Map.of(StoreFixture.A, 20L))), events);
-        store.execute(new StoreOp.Append(new Entries(101, StoreFixture.run(StoreFixture.A, 21, 40))), events);
+        store.execute(new StoreOp.Append(new Entries(101, StoreFixture.run(StoreFixture.A, 21, 40)), false), events);
         store.execute(new StoreOp.Commit(120), events);
         store.sync();
         store.execute(new StoreOp.Trim(110), events);
         for (int i = 0; i < 100 && events.trimmed.isEmpty(); i++) {
-            store.deliver(100);
+            Stores.deliver(store, 100);
             await(archive);
             nanos += 3_600_000_000_000L;
         }
@@ -301,11 +302,11 @@ class ArchiveTest {
                 return free[0];
             }
         };
-        Store store = closedLater(new Store(disk, true, false, () -> nanos, () -> 0));
-        store.open();
+        Store store = closedLater(new Store(disk, true, false, () -> nanos, () -> 0, null));
+        store.open(0);
         RecordedEvents events = new RecordedEvents();
         store.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)), events);
-        store.execute(new StoreOp.Append(new Entries(1, StoreFixture.run(StoreFixture.A, 1, 20))), events);
+        store.execute(new StoreOp.Append(new Entries(1, StoreFixture.run(StoreFixture.A, 1, 20)), false), events);
         store.execute(new StoreOp.Commit(20), events);
         store.execute(new StoreOp.Trim(10), events);
         store.sync();
@@ -313,8 +314,8 @@ class ArchiveTest {
         try (LogLines log = new LogLines(TrimGate.class)) {
             for (int look = 0; look < 2; look++) {
                 nanos += 3_600_000_000_000L;
-                while (store.deliver(100)) {
-                    assertTrue(store.hasBacklog());
+                while (Stores.deliver(store, 100)) {
+                    assertTrue(Stores.hasBacklog(store));
                 }
             }
             assertEquals(List.of(disk + ": " + trouble), log.all(), "it is said once");
@@ -323,8 +324,8 @@ class ArchiveTest {
         free[0] = 1 << 30;
         assertFalse(store.isLookDue(true), "it looks again after some minutes");
         nanos += 3_600_000_000_000L;
-        while (store.deliver(100)) {
-            assertTrue(store.hasBacklog());
+        while (Stores.deliver(store, 100)) {
+            assertTrue(Stores.hasBacklog(store));
         }
         assertNull(store.trimTrouble());
         assertEquals(List.of(10L), events.trimmed);
@@ -336,14 +337,14 @@ class ArchiveTest {
     void rowsOfAPeerThatBeginsAnewAreArchivedToo() throws Exception {
         Archive archive = archive("p1");
         Store store = store(archive);
-        store.open();
+        store.open(0);
         await(archive);
         RecordedEvents events = new RecordedEvents();
         store.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)), events);
-        store.execute(new StoreOp.Append(new Entries(1, StoreFixture.run(StoreFixture.A, 1, 20))), events);
+        store.execute(new StoreOp.Append(new Entries(1, StoreFixture.run(StoreFixture.A, 1, 20)), false), events);
         store.execute(new StoreOp.Commit(20), events);
         store.sync();
-        store.deliver(100);
+        Stores.deliver(store, 100);
         List<String> rows = Files.readAllLines(dir.resolve("p1/s1.csv"));
         store.execute(new StoreOp.Adopt(new Base(100, 7, StoreFixture.mark(2, 50), Map.of(StoreFixture.A, 15L))), events);
         assertEquals(5, events.lastCut().cutEntries());
@@ -361,7 +362,7 @@ class ArchiveTest {
         Files.writeString(dir.resolve("archive"), "not a directory");
         Archive archive = archive("p1");
         Store store = store(archive);
-        store.open();
+        store.open(0);
         await(archive);
         assertEquals("the archive " + dir.resolve("archive") + " cannot be written: it is a file and not a directory; old readings stay"
                 + " until it can", store.trimTrouble());
@@ -448,7 +449,7 @@ class ArchiveTest {
         FileChanges.PATIENT.delete(data.resolve("s1.csv"));
         store.execute(new StoreOp.Trim(10), events);
         int pieces = 0;
-        while (store.deliver(100)) {
+        while (Stores.deliver(store, 100)) {
             assertTrue(++pieces < 20, "it goes on for ever");
         }
         mayWrite[0] = true;
@@ -456,7 +457,7 @@ class ArchiveTest {
             assertTrue(i < 100);
             nanos += 60_000_000_000L;
             assertTrue(store.isLookDue(true));
-            store.deliver(100);
+            Stores.deliver(store, 100);
             await(archive);
         }
         store.close();
@@ -478,24 +479,24 @@ class ArchiveTest {
         Store store = closedLater(new Store(new RealDisk(data), true, false, () -> nanos, () -> 0, archive));
         RecordedEvents events = new RecordedEvents();
         showTwentyRows(store, events);
-        store.execute(new StoreOp.Append(new Entries(21, StoreFixture.run(StoreFixture.B, 1, StoreFixture.payload("s0", 1)))), events);
+        store.execute(new StoreOp.Append(new Entries(21, StoreFixture.run(StoreFixture.B, 1, StoreFixture.payload("s0", 1))), false), events);
         store.execute(new StoreOp.Commit(21), events);
         store.sync();
-        store.deliver(100);
+        Stores.deliver(store, 100);
         await(archive);
         String all = Files.readString(file);
         store.execute(new StoreOp.Trim(10), events);
         changed[0] = all.replaceFirst("\n3,.*", "");
         for (int i = 22; events.trimmed.isEmpty(); i++) {
-            store.execute(new StoreOp.Append(new Entries(i, StoreFixture.run(StoreFixture.B, i, StoreFixture.payload("s0", i)))), events);
+            store.execute(new StoreOp.Append(new Entries(i, StoreFixture.run(StoreFixture.B, i, StoreFixture.payload("s0", i))), false), events);
             store.execute(new StoreOp.Commit(i), events);
             store.sync();
-            store.deliver(100);
+            Stores.deliver(store, 100);
             await(archive);
             nanos += 60_000_000_000L;
         }
-        while (store.deliver(100)) {
-            assertTrue(store.hasBacklog());
+        while (Stores.deliver(store, 100)) {
+            assertTrue(Stores.hasBacklog(store));
         }
         assertEquals(all, unpacked(Files.readAllBytes(dir.resolve("archive/2026-01/s1.csv.gz")))
                 + Files.readString(file).substring(HEADER.length() + 1));
@@ -511,7 +512,7 @@ class ArchiveTest {
         showTwentyRows(store, events);
         await(archive);
         store.execute(new StoreOp.Trim(10), events);
-        store.deliver(100);
+        Stores.deliver(store, 100);
         await(archive);
         assertEquals(10, archive.done());
         Files.delete(dir.resolve("archive/2026-01/s1.csv.gz"));

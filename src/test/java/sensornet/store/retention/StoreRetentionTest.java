@@ -27,6 +27,7 @@ import sensornet.model.Run;
 import sensornet.store.MemoryDisk;
 import sensornet.store.Store;
 import sensornet.store.StoreFixture;
+import sensornet.store.Stores;
 
 /** What is too old leaves the journal; what has to be known of it stays. */
 class StoreRetentionTest {
@@ -93,7 +94,7 @@ class StoreRetentionTest {
         f.execute(new StoreOp.Trim(1_234));
         f.store.sync();
         int last = 3_000;
-        while (f.store.deliver(20)) {
+        while (Stores.deliver(f.store, 20)) {
             assertEquals(f.events.trimmed.isEmpty(), f.base() == null); // then the CSV files are trimmed
             f.append(last + 1, run(A, last + 1, last + 5));
             last += 5;
@@ -106,7 +107,7 @@ class StoreRetentionTest {
         f.commit(last + 1);
         assertEquals(1_234, f.reopen().log().trimmed());
         assertEquals(last + 1 - 1_234, f.payloads(5_000).size());
-        f.execute(new StoreOp.Cut(2_222));
+        f.execute(new StoreOp.Cut(2_222, null));
         assertEquals(2_222, f.reopen().log().last());
     }
 
@@ -119,7 +120,7 @@ class StoreRetentionTest {
         f.commit(400);
         List<String> all = f.payloads(1 << 20);
         f.disk.put("s1.csv", f.csv("s1").replace(".50,", ".51,").replaceFirst("\n2,.*", "").getBytes(StandardCharsets.UTF_8));
-        f.execute(new StoreOp.Cut(399));
+        f.execute(new StoreOp.Cut(399, null));
         f.execute(new StoreOp.Trim(100));
         f.finish();
         f.append(400, run(A, 400, 400));
@@ -138,13 +139,13 @@ class StoreRetentionTest {
         f.execute(new StoreOp.Trim(100));
         f.store.sync();
         while (f.events.trimmed.isEmpty()) {
-            assertTrue(f.store.deliver(20));
+            assertTrue(Stores.deliver(f.store, 20));
         }
         f.append(401, run(A, 401, StoreFixture.payload("s1", 401) + "|lux=3"));
         f.execute(new StoreOp.Commit(401));
         f.store.sync();
-        assertTrue(f.store.deliver(1));
-        f.execute(new StoreOp.Cut(400));
+        assertTrue(Stores.deliver(f.store, 1));
+        f.execute(new StoreOp.Cut(400, null));
         f.finish();
         assertEquals(StoreFixture.expectedCsv(all, 100, 400), f.actualCsv());
     }
@@ -176,11 +177,11 @@ class StoreRetentionTest {
             f.execute(new StoreOp.Trim(700));
             f.store.sync();
             while (!disk.exists("s1.csv.tmp")) {
-                assertTrue(f.store.deliver(20));
+                assertTrue(Stores.deliver(f.store, 20));
             }
             looks[0] = during ? 1 : 0;
             disk.fillUp(0);
-            f.store.deliver(10_000);
+            Stores.deliver(f.store, 10_000);
             f.finish();
             assertFalse(disk.exists("s1.csv.tmp"));
             assertNull(f.store.trimTrouble());
@@ -238,7 +239,7 @@ class StoreRetentionTest {
     void aCutBelowTheFirstEntryKeepsAllThatIsHeldAndBeginsWithOne() throws IOException {
         fill(f);
         trim(8);
-        f.execute(new StoreOp.Cut(7));
+        f.execute(new StoreOp.Cut(7, null));
         assertEquals(4, f.events.lastCut().cutEntries());
         assertEquals(3, f.events.lastCut().cutRows());
         JournalSnapshot nothing = new JournalSnapshot(0, 0, 0, StoreFixture.hash(List.of()), Map.of(), List.of());
@@ -250,7 +251,6 @@ class StoreRetentionTest {
         f.commit(1);
         assertEquals(1, f.reopen().log().last());
         assertEquals(0, f.recovered.log().trimmed());
-        assertTrue(f.recovered.further());
     }
 
     /** The readings in front of the gap were too old to be put in again. */
@@ -271,7 +271,7 @@ class StoreRetentionTest {
             List<Map<sensornet.model.Identity, Long>> left = List.of(Map.of(A, 20L, B, 6L), Map.of(A, 12L, B, 6L),
                     Map.of(A, 12L, B, 5L), Map.of(A, 12L), Map.of(A, 11L), Map.of(A, 10L), Map.of(A, 3L), Map.of(A, 2L));
             for (int to = 9; to >= 2; to--) {
-                g.execute(new StoreOp.Cut(to));
+                g.execute(new StoreOp.Cut(to, null));
                 assertEquals(left.get(9 - to), g.events.lastCut().state().lastOf(), "cut to " + to);
             }
             assertEquals(left.get(7), g.reopen().log().lastOf());
@@ -289,9 +289,9 @@ class StoreRetentionTest {
             f.commit(6 + n);
         }
         f.reopen();
-        f.execute(new StoreOp.Cut(100));
+        f.execute(new StoreOp.Cut(100, null));
         assertEquals(Map.of(A, 12L, B, 94L), f.events.lastCut().state().lastOf());
-        f.execute(new StoreOp.Cut(3));
+        f.execute(new StoreOp.Cut(3, null));
         assertEquals(Map.of(A, 3L), f.events.lastCut().state().lastOf());
         assertEquals(f.events.lastCut().state(), f.reopen().log());
     }
@@ -407,7 +407,7 @@ class StoreRetentionTest {
     void onlyWhatIsCommittedCanBeTrimmed() throws IOException {
         fill(f);
         assertThrows(IllegalStateException.class, () -> f.execute(new StoreOp.Trim(12)));
-        f.execute(new StoreOp.Cut(9));
+        f.execute(new StoreOp.Cut(9, null));
         trim(9);
         assertEquals(new JournalSnapshot(9, 9, 9, f.base().hash(), Map.of(A, 6L, B, 3L), List.of(mark(1, 1))), f.reopen().log());
     }
@@ -465,7 +465,7 @@ class StoreRetentionTest {
         assertEquals(9, byTimestamps(31, 0));
         trim(5);
         assertEquals(5, byTimestamps(2, 3), "what was trimmed by all stays so");
-        f.execute(new StoreOp.Cut(6));
+        f.execute(new StoreOp.Cut(6, null));
         f.append(7, days(7, 1, 1));
         assertEquals(6, byTimestamps(20, 2), "only what is committed");
         f.commit(8);
@@ -543,7 +543,7 @@ class StoreRetentionTest {
             f.execute(new StoreOp.Age(Duration.ofDays(2).toMillis()));
             f.store.sync();
             int calls = 1;
-            while (f.store.deliver(3)) {
+            while (Stores.deliver(f.store, 3)) {
                 calls++;
             }
             assertEquals(pieces, calls);

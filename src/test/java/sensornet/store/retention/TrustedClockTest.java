@@ -166,7 +166,7 @@ class TrustedClockTest {
         record(START, START);
         tooOld();
         pass(20 * DAY);
-        f.execute(new StoreOp.Cut(1));
+        f.execute(new StoreOp.Cut(1, null));
         last = 1;
         record(f.millis);
         assertEquals(1, pass(20 * DAY));
