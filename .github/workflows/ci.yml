@@ -33,7 +33,7 @@ jobs:
           git config --system --add safe.directory '*'
       - uses: actions/checkout@v7
         with:
-          # The compatibility tests build each earlier release.
+          # The compatibility tests build the last release.
           fetch-depth: 0
           persist-credentials: false
       - uses: mamba-org/setup-micromamba@v3

@@ -82,7 +82,7 @@ interface Board {
   retired: string[];
   channels: Channel[];
   unwatched: string[];
-  /** For each missing host, the names of the sensors that depend on it. Older hosts lack this member. */
+  /** For each missing host, the names of the sensors that depend on it. */
   unmonitored: Record<string, string[]>;
   coverage: string;
   problem: string;

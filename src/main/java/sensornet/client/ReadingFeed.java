@@ -47,7 +47,11 @@ public final class ReadingFeed {
             imported(reading, position);
         }
 
-        /** No API. Comes first in each answer, and after each undo. Only if the feed was asked for positions. */
+        /**
+         * Comes first in each answer, and after each undo. Only if the feed was asked for positions.
+         *
+         * @hidden
+         */
         default void revised(Revision revision) throws IOException {
         }
 

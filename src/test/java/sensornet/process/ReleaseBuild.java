@@ -18,6 +18,9 @@ import javax.tools.ToolProvider;
  * libraries of the current jar.
  */
 public final class ReleaseBuild {
+    /** Release 0.15.0, which is the only one that tests build. */
+    public static final String LAST_COMMIT = "39a03d34";
+    public static final ReleaseBuild LAST = new ReleaseBuild(LAST_COMMIT);
     private static final String LIBRARIES = "libraries.jar";
 
     private final String commit;

@@ -55,11 +55,13 @@ class StatusCommandTest {
             exchange.close();
         });
         server.start();
-        HttpText.Said open = new HttpText.Said("127.0.0.1:" + server.getAddress().getPort(), "{\"peer\":{\"id\":\"a\",\"http\":\"a:1\",\"phase\":\"LEADER\",\"group\":\"g\"},\"view\":null,"
+        HttpText.Said open = new HttpText.Said("127.0.0.1:" + server.getAddress().getPort(),
+                "{\"peer\":{\"id\":\"a\",\"http\":\"a:1\",\"phase\":\"LEADER\",\"group\":\"g\"},\"view\":null,"
                 + "\"missing\":[],\"log\":{},\"rates\":{},\"queues\":{},\"sensors\":[]}", null);
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         try {
-            assertEquals(PeerCommand.OK, StatusCommand.show(List.of(open, hidden), new HttpText(null), false, true, new PrintStream(new ByteArrayOutputStream()), new PrintStream(err)));
+            assertEquals(PeerCommand.OK, StatusCommand.show(List.of(open, hidden), new HttpText(null), false, true,
+                    new PrintStream(new ByteArrayOutputStream()), new PrintStream(err)));
         } finally {
             server.stop(0);
         }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +17,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,13 +32,17 @@ import sensornet.FreePorts;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
 import sensornet.internal.health.FindingList;
+import sensornet.model.Identity;
+import sensornet.model.Member;
 import sensornet.notify.NtfyServer;
 import sensornet.process.Await;
 import sensornet.process.Browser;
 import sensornet.process.Jar;
-import sensornet.process.OldRelease;
+import sensornet.process.PeerHttp;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
+import sensornet.wire.Codec;
+import sensornet.wire.Message;
 
 /** One fault a row, and what the five views say of it, on two real peers with a real ntfy and browser. */
 class FindingsIT {
@@ -43,6 +51,7 @@ class FindingsIT {
     @RegisterExtension
     final Peers peers = new Peers();
     private final List<PeerProcess> hosts = new ArrayList<>();
+    private final ScheduledExecutorService oldHost = Executors.newSingleThreadScheduledExecutor();
     private NtfyServer ntfy;
     private HttpServer webhook;
     private volatile int webhookStatus = 200;
@@ -106,10 +115,9 @@ class FindingsIT {
                     lab.start(-20, RULE);
                     lab.change("retire", "b");
                 }),
-                new Row("old_release", "alarms may not be raised, since z runs an old release", false, 0, lab -> {
-                    lab.peers.startAt(lab.peers.dir().resolve("data"), "z", OldRelease.V0_3_0.launch(),
-                            lab.options("--sensor", "none")).awaitLogged("leader=z");
-                    lab.start(-20, RULE + " during Mon-Fri UTC");
+                new Row("old_release", "z is too old for this group", false, 0, lab -> {
+                    lab.start(-20, RULE);
+                    lab.dialAsOldRelease(lab.hosts.get(0));
                 }));
     }
 
@@ -127,6 +135,7 @@ class FindingsIT {
 
     @AfterEach
     void stop() {
+        oldHost.shutdownNow();
         Optional.ofNullable(ntfy).ifPresent(NtfyServer::close);
         Optional.ofNullable(webhook).ifPresent(server -> server.stop(0));
     }
@@ -198,6 +207,22 @@ class FindingsIT {
         host.awaitLogged("Updated group view");
         hosts.add(host);
         return host;
+    }
+
+    /** Dials the host every second, as the leader of a group of release 0.13.0 does. */
+    private void dialAsOldRelease(PeerProcess host) {
+        Member old = new Member(new Identity("z", 0x5e4509L << 40), "127.0.0.1", 9);
+        byte[] hello = Codec.framed(new Message.Hello(Message.VERSION, "sensors", old));
+        String address = (String) ((Map<?, ?>) PeerHttp.status(host).get("peer")).get("address");
+        int port = Integer.parseInt(address.replaceAll(".*:", ""));
+        oldHost.scheduleWithFixedDelay(() -> {
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                socket.getOutputStream().write(hello);
+                socket.getInputStream().read();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }, 0, 1, TimeUnit.SECONDS);
     }
 
     private List<String> options(String... more) {

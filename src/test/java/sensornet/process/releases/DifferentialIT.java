@@ -26,20 +26,21 @@ import sensornet.json.JsonReader;
 import sensornet.process.Await;
 import sensornet.process.DevicePort;
 import sensornet.process.Jar;
-import sensornet.process.OldRelease;
 import sensornet.process.PeerHttp;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
+import sensornet.process.ReleaseBuild;
 
 /**
- * Sends the inputs of {@code lines/releases.txt} through each release since 0.3.0 and through the present one. Every difference has to
+ * Sends the inputs of {@code lines/releases.txt} through the last release and through the present one. Every difference has to
  * stand there, under its reason. {@code -Dtable.rewrite=true} writes the results into the file; an input is moved to its reason by hand.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "needs broadcast on loopback, for earlier releases")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs signals")
 class DifferentialIT {
     private static final Path TABLE = Path.of("src", "test", "resources", "lines", "releases.txt");
     private static final Path FILES = Path.of("src", "test", "resources", "imports", "cases");
     private static final String SAME = "== No difference.";
+    private static final String LAST = "last";
     private static final String NOW = "now";
     /** The sensor whose rows separate those of two inputs. */
     private static final String END = "end";
@@ -72,13 +73,9 @@ class DifferentialIT {
         assertTrue(inputs.size() > 300, "only " + inputs.size());
         assertEquals(inputs.size(), Set.copyOf(inputs).size(), "an input comes twice");
         Map<String, Map<String, Outcome>> byRelease = new LinkedHashMap<>();
-        for (OldRelease release : OldRelease.values()) {
-            if (release.compareTo(OldRelease.V0_3_0) >= 0) { // the first with a port for devices
-                DevicePort old = start(release.name(), release.launch());
-                byRelease.put(release.name().substring(1).replace('_', '.'), play(old, release.launch(), inputs));
-                old.peer().terminate();
-            }
-        }
+        DevicePort old = start(LAST, ReleaseBuild.LAST.launch());
+        byRelease.put(LAST, play(old, ReleaseBuild.LAST.launch(), inputs));
+        old.peer().terminate();
         DevicePort present = start(NOW, PeerProcess.Launch.PLAIN);
         byRelease.put(NOW, play(present, PeerProcess.Launch.PLAIN, inputs));
 
@@ -111,7 +108,7 @@ class DifferentialIT {
         return port;
     }
 
-    /** None if all releases agree. */
+    /** None if both releases agree. */
     private static List<String> differences(String input, Map<String, Map<String, Outcome>> byRelease, PeerProcess present) {
         Map<String, String> releases = new LinkedHashMap<>();
         byRelease.forEach((release, outcomes) -> releases.merge(outcomes.get(input).toString(), release, (a, b) -> a + ", " + b));

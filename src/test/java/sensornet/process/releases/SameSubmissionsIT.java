@@ -17,10 +17,10 @@ import sensornet.FreePorts;
 import sensornet.embed.EmbeddedPeer;
 import sensornet.embed.RandomReadings;
 import sensornet.process.Commands;
-import sensornet.process.OldRelease;
 import sensornet.process.PeerProcess;
+import sensornet.process.ReleaseBuild;
 
-/** Runs one program with release 0.13.0 and with the current jar. It submits seeded readings with every kind of number and time. */
+/** Runs one program with the last release and with the current jar. It submits seeded readings with every kind of number and time. */
 class SameSubmissionsIT {
     private static final long SEED = Long.getLong("submissions.seed", 164);
     private static final int READINGS = 20_000;
@@ -58,8 +58,8 @@ class SameSubmissionsIT {
     }
 
     @Test
-    void submitGivesTheSameFilesAndRefusalsAsTheFirstReleaseWithIt() throws IOException {
-        Path before = run("before", OldRelease.V0_13_0.classes() + File.pathSeparator + OldRelease.V0_13_0.libraries());
+    void submitGivesTheSameFilesAndRefusalsAsTheLastRelease() throws IOException {
+        Path before = run("before", ReleaseBuild.LAST.classes() + File.pathSeparator + ReleaseBuild.LAST.libraries());
         Path now = run("now", PeerProcess.JAR.toString());
 
         assertThat(before.resolve(OUTCOMES)).content().contains("committed", "failed: ", "has no value", "outside the years",
