@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sensornet.model.Identity;
 
 /**
  * Somebody without any secret who reaches the ports of a group: what they can find out, and their sockets, all of which
@@ -122,7 +123,7 @@ final class Stranger implements AutoCloseable {
     /** An identity that nobody has, at a port of this machine. */
     String name(int port) {
         int n = names.incrementAndGet();
-        return "evil" + n + "/" + Integer.toHexString(n) + "@127.0.0.1:" + port;
+        return Identity.drawn("evil" + n, n) + "@127.0.0.1:" + port;
     }
 
     /** A port that takes connections, as far as the system does that by itself, and never says a word. */

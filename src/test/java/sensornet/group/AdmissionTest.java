@@ -50,6 +50,13 @@ class AdmissionTest {
     }
 
     @Test
+    void hostOfAnOldReleaseGetsNoOffer() {
+        Member old = new Member(new Identity("c", 0x5e4509L << 40), C.host(), C.port());
+        a.membership.onRequest(request(old));
+        assertEquals(0, a.count(old, Message.AddedToNetwork.class));
+    }
+
+    @Test
     void aMemberPassesTheRequestOnOnceASecond() {
         PeerFixture b = new PeerFixture(B).in(A, A, B);
         b.membership.onRequest(request(C));

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import sensornet.model.Identity;
 import sensornet.process.Await;
 import sensornet.process.PeerHttp;
 import sensornet.process.PeerProcess;
@@ -77,7 +78,8 @@ class BadInputIT {
             new Random(1).nextBytes(noise);
             say(strangers, port, noise);
             say(strangers, port, "ACK:1/p1/1 5\nLEAVE:1/p1/1\nHEARTBEAT:9/p9/1 1 1\n".getBytes(StandardCharsets.US_ASCII));
-            say(strangers, port, ("HELLO:1 sensors evil/1@127.0.0.1:1\nAPPEND:99/evil/1 0 1 evil/1 1 1 "
+            Identity evil = Identity.drawn("evil", 1);
+            say(strangers, port, ("HELLO:1 sensors " + evil + "@127.0.0.1:1\nAPPEND:99/" + evil + " 0 1 " + evil + " 1 1 "
                     + "DATA|../../x|t|1|2|3\n").getBytes(StandardCharsets.US_ASCII));
             endlessLine(strangers, port);
 

@@ -82,7 +82,7 @@ class FetchFloodIT {
                 .replaceAll(".*Listening on ([^,]+),.*", "$1");
         Socket socket = new Socket(InetAddress.getLoopbackAddress(),
                 Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)));
-        socket.getOutputStream().write("HELLO:1 sensors evil/1@127.0.0.1:9\n".getBytes(US_ASCII));
+        socket.getOutputStream().write("HELLO:1 sensors evil/5e450a0000000001@127.0.0.1:9\n".getBytes(US_ASCII));
         socket.getInputStream().read(new byte[1_000]);
         return socket;
     }

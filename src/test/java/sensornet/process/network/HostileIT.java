@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import sensornet.model.Identity;
 import sensornet.process.Await;
 import sensornet.process.Commands;
 import sensornet.process.PeerProcess;
@@ -116,9 +117,9 @@ class HostileIT {
         AtomicInteger dials = new AtomicInteger();
         try (ServerSocket third = new ServerSocket(0, 50, HERE); Socket stranger = new Socket(HERE, port)) {
             thread("third party", () -> count(third, dials));
-            StringBuilder words = new StringBuilder("HELLO:1 sensors evil/1@127.0.0.1:9\n");
+            StringBuilder words = new StringBuilder("HELLO:1 sensors evil/5e450a0000000001@127.0.0.1:9\n");
             for (int i = 1; i <= 30; i++) {
-                words.append("NEW_PEER_REQUEST:1 sensors x").append(i).append("/1@127.0.0.1:").append(third.getLocalPort())
+                words.append("NEW_PEER_REQUEST:1 sensors ").append(Identity.drawn("x" + i, 1)).append("@127.0.0.1:").append(third.getLocalPort())
                         .append(" 0/-/0 0 1 asking\n");
             }
             stranger.getOutputStream().write(words.toString().getBytes(US_ASCII));
@@ -147,7 +148,7 @@ class HostileIT {
         try {
             for (int i = 0; i < 300; i++) {
                 Socket socket = new Socket(HERE, port);
-                socket.getOutputStream().write(("HELLO:1 sensors x" + i / 16 + "/1@127.0.0.1:9\n").getBytes(US_ASCII));
+                socket.getOutputStream().write(("HELLO:1 sensors " + Identity.drawn("x" + i / 16, 1) + "@127.0.0.1:9\n").getBytes(US_ASCII));
                 held.add(socket);
             }
             peer.awaitLogged("no thread for a connection");
@@ -205,9 +206,9 @@ class HostileIT {
             InetAddress everybody = InetAddress.getByName("127.255.255.255");
             for (int i = 1; !Thread.currentThread().isInterrupted(); i++) {
                 String word = switch (i % 4) {
-                    case 0 -> "NEW_PEER_REQUEST:1 sensors evil" + i + "/" + Integer.toHexString(i) + "@127.0.0.1:" + bait
+                    case 0 -> "NEW_PEER_REQUEST:1 sensors " + Identity.drawn("evil" + i, i) + "@127.0.0.1:" + bait
                             + " 0/-/0 0 1 asking";
-                    case 1 -> "NEW_PEER_REQUEST:1 sensors evil" + i + "/" + Integer.toHexString(i) + "@127.0.0.1:" + bait
+                    case 1 -> "NEW_PEER_REQUEST:1 sensors " + Identity.drawn("evil" + i, i) + "@127.0.0.1:" + bait
                             + " 0/-/0 0 1 leading";
                     case 2 -> "WHO_IS_THERE:1 sensors " + ".".repeat(i % 200);
                     default -> "x".repeat(i % 1_000);
