@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import sensornet.base.text.NearestWord;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.Edit;
@@ -121,7 +122,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         Set<String> channels = watcher.channels.get();
         for (String channel : rule.channels()) {
             if (!channels.contains(channel)) {
-                throw new RuleException("no host has a channel named " + channel + ": " + Nearest.of(channel, channels)
+                throw new RuleException("no host has a channel named " + channel + ": " + NearestWord.of(channel, channels)
                         .map(name -> "did you mean " + name + "? Otherwise ").orElse("")
                         + "start a peer with --notify " + channel + "=URL");
             }
@@ -171,7 +172,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         boolean isWritten = rules.stream().anyMatch(wanted::means);
         List<Rule> chosen = rules.stream().filter(rule -> wanted.means(isWritten ? rule : shown(rule))).toList();
         if (chosen.isEmpty()) {
-            throw new RuleException("the group has no rule '" + wanted.text() + "': " + Nearest
+            throw new RuleException("the group has no rule '" + wanted.text() + "': " + NearestWord
                     .of(wanted.text(), rules.stream().map(rule -> shown(rule).text()).toList())
                     .map(text -> "did you mean '" + text + "'?").orElse("it has no rules"));
         }

@@ -5,13 +5,15 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import sensornet.base.text.NearestWord;
 import sensornet.internal.quantity.WatchedColumns;
 
 /** Finds the sensors that a new rule would monitor, so that a typo cannot create a rule that protects nothing. */
 record RuleSubjects(Lookback lookback) {
     static RuleException unknown(String what, Selector selector, Collection<String> known) {
         return new RuleException("no " + what + " matches " + selector + ": "
-                + Nearest.of(selector.text(), known).map(name -> "did you mean " + new Selector(name) + "?").orElse("there is none yet"));
+                + NearestWord.of(selector.text(), known).map(name -> "did you mean " + new Selector(name) + "?")
+                        .orElse("there is none yet"));
     }
 
     /**
@@ -53,7 +55,7 @@ record RuleSubjects(Lookback lookback) {
         }
         throw new RuleException((rule.subject().isPattern() ? "no sensor that matches " + rule.subject() + " has "
                 : rule.subject() + " has no ")
-                + rule.quantity() + ": " + Nearest.of(rule.quantity(), quantities).map(name -> "did you mean " + name + "?"
+                + rule.quantity() + ": " + NearestWord.of(rule.quantity(), quantities).map(name -> "did you mean " + name + "?"
                 + (quantities.size() > 1 ? " Available: " + Sentences.some(List.copyOf(quantities)) : "")).orElse("it reports no values"));
     }
 

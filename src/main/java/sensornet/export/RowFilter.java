@@ -2,14 +2,15 @@ package sensornet.export;
 
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import sensornet.base.text.MomentText;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.CommittedReading.Value;
 import sensornet.payload.Ids;
 import sensornet.payload.QuantityNames;
-import sensornet.query.Moments;
 
 /**
  * Selects delivered rows. A condition that is empty or null selects all.
@@ -24,7 +25,7 @@ public record RowFilter(Set<String> sensors, Instant since, Instant until, Set<S
     /**
      * Reads what a user wrote.
      *
-     * @param since see {@link Moments}; null for none
+     * @param since see {@link MomentText}; null for none
      * @throws IllegalArgumentException one line that begins with the name of the field: {@code since ...}
      */
     public static RowFilter parse(Collection<String> sensors, String since, String until, Collection<String> quantities) {
@@ -48,7 +49,7 @@ public record RowFilter(Set<String> sensors, Instant since, Instant until, Set<S
     }
 
     private static Instant time(String field, String text) {
-        return text == null ? null : Moments.parse(field, text);
+        return text == null ? null : MomentText.parse(field, text, ZoneOffset.UTC, Instant.now());
     }
 
     /** Whether it selects every row. */

@@ -8,17 +8,18 @@ import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import sensornet.base.text.MomentText;
 import sensornet.catalog.Catalog;
 import sensornet.internal.timeline.LiveTimeline;
 import sensornet.internal.timeline.SensorLife;
 import sensornet.json.JsonWriter;
 import sensornet.payload.Ids;
 import sensornet.payload.QuantityNames;
-import sensornet.query.Moments;
 import sensornet.query.SensorHistory;
 
 /**
@@ -108,7 +109,7 @@ final class QueryHandler implements HttpHandler {
     /** Null if it is not given. */
     static Long time(Query query, String name) throws Query.Refused {
         try {
-            return query.has(name) ? Moments.parse(name, query.text(name, null)).toEpochMilli() : null;
+            return query.has(name) ? MomentText.parse(name, query.text(name, null), ZoneOffset.UTC, Instant.now()).toEpochMilli() : null;
         } catch (IllegalArgumentException e) {
             throw new Query.Refused(e.getMessage());
         }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
-import sensornet.cli.Durations;
+import sensornet.base.text.DurationText;
 import sensornet.notify.channel.Sender;
 
 /** Messages and channels for tests. */
@@ -45,7 +45,7 @@ public final class Notices {
     }
 
     public static NotifySettings settings(String... notify) {
-        return NotifySettings.parse(List.of(notify), null, Duration.ofMinutes(1), Durations::parse);
+        return NotifySettings.parse(List.of(notify), null, Duration.ofMinutes(1), DurationText::parse);
     }
 
     public static Sender sender(String url) {

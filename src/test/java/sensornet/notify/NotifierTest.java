@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import sensornet.base.Threads;
-import sensornet.cli.Durations;
+import sensornet.base.text.DurationText;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.MemoryLogbooks;
 
@@ -61,7 +61,7 @@ class NotifierTest {
     }
 
     private Notifier notifier(String host, String ping, String... notify) {
-        Notifier notifier = new Notifier(NotifySettings.parse(List.of(notify), ping, Duration.ofMillis(50), Durations::parse),
+        Notifier notifier = new Notifier(NotifySettings.parse(List.of(notify), ping, Duration.ofMillis(50), DurationText::parse),
                 logbooks.host(host), alarm -> false, () -> "", () -> true);
         notifier.start();
         return notifier;

@@ -15,10 +15,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.base.text.DurationText;
 import sensornet.base.text.MomentText;
 import sensornet.cli.ChangeOptions;
 import sensornet.cli.ChangeTarget;
-import sensornet.cli.Durations;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.imports.cell.DateOrder;
@@ -218,7 +218,7 @@ public final class ImportCommand implements Subcommand {
         }
         String every = line.matchedOptionValue(ImportOptions.EVERY, "");
         try {
-            return every.isEmpty() ? options : options.with(ImportOptions.EVERY, Durations.parse(every).toString());
+            return every.isEmpty() ? options : options.with(ImportOptions.EVERY, DurationText.parse(every).toString());
         } catch (IllegalArgumentException e) {
             throw new UsageException(ImportOptions.EVERY + ' ' + every + ' ' + e.getMessage());
         }

@@ -7,12 +7,12 @@ import java.time.ZoneId;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.base.text.MomentText;
 import sensornet.cli.ChangeOptions;
 import sensornet.cli.RelativeTime;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.json.JsonWriter;
-import sensornet.query.Moments;
 
 /** The {@code note} command, which annotates a moment or period in a sensor's history. */
 public final class NoteCommand implements Subcommand {
@@ -48,7 +48,7 @@ public final class NoteCommand implements Subcommand {
     private static String time(ParseResult line, String option) throws UsageException {
         String text = RelativeTime.resolve(line.matchedOptionValue(option, null), Instant.now());
         try {
-            return text == null ? null : Moments.parse(option, text, ZoneId.systemDefault()).toString();
+            return text == null ? null : MomentText.parse(option, text, ZoneId.systemDefault(), Instant.now()).toString();
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage());
         }

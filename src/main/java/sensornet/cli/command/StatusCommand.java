@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.base.host.Terminal;
-import sensornet.cli.Durations;
+import sensornet.base.text.DurationText;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
@@ -103,7 +103,7 @@ public final class StatusCommand implements Subcommand {
 
     private static long every(String text) throws UsageException {
         try {
-            Duration every = Durations.parse(text);
+            Duration every = DurationText.parse(text);
             if (every.toMillis() >= 100) {
                 return every.toMillis();
             }

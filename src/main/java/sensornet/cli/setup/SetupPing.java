@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import sensornet.base.text.DurationText;
-import sensornet.cli.Durations;
 import sensornet.cli.Opt;
 
 /** Offers {@code --ping}. If the Internet connection fails, only an external service can notify the user within minutes. */
@@ -40,7 +39,7 @@ final class SetupPing {
             prompter.say("To be notified within five minutes when the power or the Internet fails, create a check at a service such as"
                     + " healthchecks.io:\n  sudo peer setup --ping URL");
         } else if (Stream.of(Opt.PING, Opt.PING_INTERVAL).anyMatch(opt -> !before.all(opt).equals(options.all(opt)))) {
-            long period = Math.max(60_000, Durations.parse(options.get(Opt.PING_INTERVAL, Opt.PING_INTERVAL.byDefault)).toMillis());
+            long period = Math.max(60_000, DurationText.parse(options.get(Opt.PING_INTERVAL, Opt.PING_INTERVAL.byDefault)).toMillis());
             prompter.say("At the ping service, set the check's period to " + DurationText.words(period) + " and its grace time to "
                     + DurationText.words(GRACE_MS) + ". It then notifies you " + DurationText.words(period + GRACE_MS)
                     + " after the last ping.");

@@ -1,13 +1,14 @@
 package sensornet.export.table;
 
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import sensornet.base.text.MomentText;
 import sensornet.base.text.ZoneNames;
 import sensornet.internal.quantity.TemperatureScale;
-import sensornet.query.Moments;
 
 /**
  * The options of a command, or the identically named parameters of its HTTP route. The command parses them as well as the peer, so that it
@@ -65,7 +66,7 @@ public record RequestOptions(Map<String, List<String>> values) {
             return OptionalLong.empty();
         }
         try {
-            return OptionalLong.of(Moments.parse(name, text(name, ""), zone()).toEpochMilli());
+            return OptionalLong.of(MomentText.parse(name, text(name, ""), zone(), Instant.now()).toEpochMilli());
         } catch (IllegalArgumentException e) {
             throw refuse(name, "is not a valid time: write it as 2026-03-01, 2026-03-01T09:30 or 2026-03-01T09:30:00Z");
         }
