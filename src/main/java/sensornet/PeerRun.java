@@ -171,6 +171,6 @@ final class PeerRun {
     }
 
     private ExitMarks exitMarks() {
-        return ExitMarks.of(config.peerIdGiven() ? config.peerId() : "", config.dataDir(), config.logDir());
+        return ExitMarks.of(config.peerId(), config.storage().dataDir(), config.log().directory());
     }
 }

@@ -73,15 +73,15 @@ final class PeerServices implements AutoCloseable {
         this.config = config;
         this.logbook = logbook;
         group = protocol.group();
-        space = new DiskSpace(config.peerDir(), this::heldForForecast, config.keepFor());
-        OwnHost host = new OwnHost(config.keepData(), () -> space.room() == null ? null : space.room().warning());
+        space = new DiskSpace(config.peerDir(), this::heldForForecast, config.storage().keepFor());
+        OwnHost host = new OwnHost(config.storage().keepData(), () -> space.room() == null ? null : space.room().warning());
         delivered = store::deliveredUpTo;
         UndoneRows undone = new UndoneRows(logbook, config.peerDir(), JournalViews.of(group, group.journal()));
         logbook.addListener(undone);
         history = new SensorHistory(config.peerDir(), undone::of);
         feed = new RecordFeed(config.peerDir(), JournalViews.of(group, group.journal()), delivered, new CsvReadings(history));
         store.onDelivered(feed::wake);
-        limit = new SensorLimit(config.peerDir(), config.maxSensors(), caughtUp());
+        limit = new SensorLimit(config.peerDir(), config.sensing().maxSensors(), caughtUp());
         // The catalog must subscribe to the logbook before the alarms do, because their listener queries the catalog.
         catalog = LiveCatalog.following(logbook, limit::stopRecording, this::stints);
         imports = new PeerImports(protocol, delivered, limit, feed, logbook, catalog, undone);
@@ -94,9 +94,9 @@ final class PeerServices implements AutoCloseable {
         summaries = new Summaries(logbook, this::reportSource, health::findings, alarms.notifier());
         feed.add(sharing);
         feed.add(alarms.follower());
-        shownRows = new ReadingLines(feed, group.journal().last());
+        shownRows = new ReadingLines(feed, group.journal().last(), config.log().showsReadings());
         group.setRetired(id -> AlarmRecords.isRetired(logbook, id));
-        if (config.keepData() && !Interfaces.isThisMachineOnly(config.bind())) {
+        if (config.storage().keepData() && !Interfaces.isThisMachineOnly(config.network().bind())) {
             KnownHosts known = new KnownHosts(config.peerDir().resolve(DataDirectory.KNOWN_HOSTS), group, logbook);
             known.update();
             logbook.addListener(known);
@@ -144,7 +144,7 @@ final class PeerServices implements AutoCloseable {
     }
 
     void start(PeerLogbook logbookFile) {
-        if (config.httpPort() >= 0) {
+        if (config.dashboard().isOn()) {
             history.start(feed);
         }
         summaries.start();
@@ -156,7 +156,7 @@ final class PeerServices implements AutoCloseable {
     /** Registers all HTTP routes. Called again when the dashboard moves to another address. */
     void serve(HttpFront http, StatusSource status, TimedDisk disk, String version) {
         PeerPages.Sources sources = new PeerPages.Sources(config.peerDir(), history, feed, currentValues, alarms, catalog);
-        PeerPages.serve(http, status, sources, disk, config.broadcastPort(), version, new HttpText(config.tls()));
+        PeerPages.serve(http, status, sources, disk, config.network().broadcastPort(), version, new HttpText(config.tls()));
         PeerPages.serveLogbook(http, sources, logbook, catalog, imports.desk(), summaries, health::findings,
                 new ExportRoutes(config.group(), config.peerDir(), history, logbook, catalog, delivered, this::held, alarms::isCurrent));
         PeerPages.servePeopleAndLinks(http, sources, logbook, config.notifySettings(), alarms.notifier(), status, config.tls());

@@ -32,24 +32,17 @@ import sensornet.status.ReadingLines;
  */
 public final class LogSetup extends ContextAwareBase implements Configurator {
     private static volatile boolean ownsProcess;
-    private static volatile boolean showsElection;
-    private static volatile boolean showsReadings;
 
     /** Only for {@code main}, before the first logger is made. */
     static void ownProcess() {
         ownsProcess = true;
     }
 
-    /** Call it before the first logger is made. */
-    static void show(boolean election, boolean readings) {
-        showsElection = election;
-        showsReadings = readings;
-    }
-
     @Override
     public ExecutionStatus configure(LoggerContext logging) {
-        if (Logging.file() != null) {
-            configurePeer(logging);
+        Logging.PeerLog log = Logging.prepared();
+        if (log != null) {
+            configurePeer(logging, log);
         } else if (ownsProcess && !Logging.isReplaced()) {
             configureCommand(logging);
         } else {
@@ -58,21 +51,21 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    private static void configurePeer(LoggerContext logging) {
-        Appender<ILoggingEvent> file = file(logging);
+    private static void configurePeer(LoggerContext logging, Logging.PeerLog log) {
+        Appender<ILoggingEvent> file = file(logging, log);
         Appender<ILoggingEvent> console = terminal(logging);
         Logger root = logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.INFO);
-        logging.getLogger(ElectionLog.class).setLevel(showsElection ? Level.DEBUG : null);
+        logging.getLogger(ElectionLog.class).setLevel(log.showsElection() ? Level.DEBUG : null);
         root.addAppender(console);
         root.addAppender(file);
         Logger failure = logging.getLogger(PeerCommand.FAILURE);
         failure.setAdditive(false);
         failure.addAppender(file);
         Logger readings = logging.getLogger(ReadingLines.class);
-        readings.setLevel(showsReadings ? Level.TRACE : null);
         readings.setAdditive(false);
         readings.addAppender(console);
+        logging.getLogger(ReadingLines.ON_REQUEST).setLevel(Level.TRACE);
     }
 
     /** A command writes its own messages to stderr as they are. Here is only what a library calls an error. */
@@ -105,19 +98,19 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     }
 
     /** A new file begins each day and when the present one is full; the old ones are compressed. */
-    private static Appender<ILoggingEvent> file(LoggerContext logging) {
+    private static Appender<ILoggingEvent> file(LoggerContext logging, Logging.PeerLog log) {
         LogFile file = new LogFile();
-        file.setName("FILE");
+        file.setName(LogFile.NAME);
         file.setContext(logging);
-        file.setFile(Logging.file().toString());
+        file.setFile(log.file().toString());
         file.setEncoder(encoder(logging));
         SizeAndTimeBasedRollingPolicy<ILoggingEvent> rolling = new SizeAndTimeBasedRollingPolicy<>();
         rolling.setContext(new LogCleanUp(logging));
         rolling.setParent(file);
-        rolling.setFileNamePattern(Logging.file() + ".%d{yyyy-MM-dd,UTC}.%i.gz");
-        rolling.setMaxFileSize(Logging.limits().file());
-        rolling.setMaxHistory(Logging.limits().days());
-        rolling.setTotalSizeCap(Logging.limits().total());
+        rolling.setFileNamePattern(log.file() + ".%d{yyyy-MM-dd,UTC}.%i.gz");
+        rolling.setMaxFileSize(log.limits().file());
+        rolling.setMaxHistory(log.limits().days());
+        rolling.setTotalSizeCap(log.limits().total());
         rolling.start();
         file.setRollingPolicy(rolling);
         file.start();

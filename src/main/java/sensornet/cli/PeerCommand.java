@@ -80,7 +80,6 @@ public final class PeerCommand {
                 return OK;
             }
             PeerConfig config = ConfigReader.read(raw);
-            LogSetup.show(ConfigReader.flag(raw, Opt.SHOW_ELECTION), showsReadings(raw, config));
             if (raw.printConfig()) {
                 config.warnings().forEach(this::tell);
                 out.print(ConfigReader.table(raw, config));
@@ -96,17 +95,10 @@ public final class PeerCommand {
         }
     }
 
-    private static boolean showsReadings(RawOptions raw, PeerConfig config) throws UsageException {
-        if (raw.isGiven(Opt.SHOW_READINGS)) {
-            return ConfigReader.flag(raw, Opt.SHOW_READINGS);
-        }
-        return !config.mockSensors().isEmpty() && Terminal.showsOutput();
-    }
-
     /** Restarts of such a peer leave no trail of directories, and a failed start leaves none at all. */
     private int runNameless(RawOptions raw, PeerConfig checked) throws UsageException, IOException {
-        NewDirectories madeLogs = new NewDirectories(checked.logDir());
-        try (MadeUpId name = MadeUpId.take(checked.dataDir(), checked.keepData())) {
+        NewDirectories madeLogs = new NewDirectories(checked.log().directory());
+        try (MadeUpId name = MadeUpId.take(checked.storage().dataDir(), checked.storage().keepData())) {
             PeerConfig config = ConfigReader.read(raw, name.id());
             int code = run(config);
             if (code != OK || !name.isUsed()) {
@@ -127,11 +119,11 @@ public final class PeerCommand {
     }
 
     private int run(PeerConfig config) throws IOException {
-        if (!config.keepData()) {
+        if (!config.storage().keepData()) {
             KeepMark.refuse(config.peerDir());
         }
         try {
-            Logging.start(config.logFile(), config.keepData());
+            Logging.start(config);
         } catch (PeerFailure e) {
             tell(e.getMessage());
             return FAILED;

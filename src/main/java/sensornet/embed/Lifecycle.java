@@ -12,6 +12,7 @@ import sensornet.EmbeddedRun;
 import sensornet.PeerFailure;
 import sensornet.base.Threads;
 import sensornet.cli.EmbeddedOptions;
+import sensornet.cli.PeerCommand;
 import sensornet.cli.UsageException;
 import sensornet.embed.Completions.Outcome;
 
@@ -66,7 +67,7 @@ final class Lifecycle {
         Thread supervisor = Threads.start("completions", completions::supervise);
         try (EmbeddedOptions parsed = EmbeddedOptions.read(options)) {
             id = parsed.config().peerId();
-            run = EmbeddedRun.start(parsed.config(), EmbeddedOptions.version(), views::follow, this::fail);
+            run = EmbeddedRun.start(parsed.config(), PeerCommand.version(), views::follow, this::fail);
             parsed.keepDirectory();
             serve();
         } catch (UsageException | PeerFailure e) {

@@ -31,7 +31,11 @@ import sensornet.Needs;
 import sensornet.PeerConfig;
 import sensornet.PeerFailure;
 import sensornet.group.Priority;
+import sensornet.group.Settings;
 import sensornet.group.Settings.Seed;
+import sensornet.http.DashboardSettings;
+import sensornet.model.GroupOptions;
+import sensornet.notify.NotifySettings;
 import sensornet.sensor.SensorSpec;
 
 class PeerCommandTest {
@@ -60,10 +64,16 @@ class PeerCommandTest {
         PeerConfig c = run(Map.of()).config;
         assertEquals(c.peerId(), UUID.fromString(c.peerId()).toString());
         assertNotEquals(c.peerId(), run(Map.of()).config.peerId());
-        PeerConfig expected = new PeerConfig(c.peerId(), "sensors", "127.0.0.1", 0, 9999, null, List.of(), Duration.ofSeconds(5),
-                Duration.ofSeconds(20), Duration.ofSeconds(5), Duration.ofSeconds(2), List.of(new SensorSpec(c.peerId(), "mock")),
-                Duration.ofSeconds(15), Priority.ID, 1, false, false, null, null, Path.of("data"), Path.of("logs"), 0, null, null, null, List.of());
-        assertEquals(expected, c);
+        assertEquals(new Settings("sensors", new GroupOptions(1, "id", 5_000, 20_000, 0), Priority.ID, 5_000, 2_000, List.of()),
+                c.protocol());
+        assertEquals(new PeerConfig.Network("127.0.0.1", 0, 9999, null), c.network());
+        assertEquals(new PeerConfig.Sensing(List.of(new SensorSpec(c.peerId(), "mock")), Duration.ofSeconds(15), 20_000), c.sensing());
+        assertEquals(new PeerConfig.Storage(false, false, null, null, Path.of("data")), c.storage());
+        assertEquals(new DashboardSettings(0, null, null, false), c.dashboard());
+        assertEquals(NotifySettings.NONE, c.notifySettings());
+        assertFalse(c.log().showsElection());
+        assertNull(c.tls());
+        assertEquals(List.of(), c.warnings());
         assertEquals(Path.of("data", c.peerId()), c.peerDir());
         assertEquals(Path.of("logs", c.peerId() + "_log.txt"), c.logFile());
     }
@@ -74,15 +84,18 @@ class PeerCommandTest {
                 "--broadcast-address", "10.1.255.255", "--seed", "a:1", "--seed", "[::1]:2", "--heartbeat-interval", "100ms",
                 "--heartbeat-timeout", "1", "--election-timeout", "2s", "--join-timeout", "1.5s", "--sensor", "x=mock", "--sensor",
                 "stdin", "--sensor-interval", "0", "--priority", "numeric", "--quorum", "2", "--keep-data", "--fsync", "--keep-for", "400d",
-                "--archive", "/a", "--data-dir", "/d", "--log-dir", "/l", "--http-port", "off", "--http-bind", "eth1").config;
-        assertEquals(new PeerConfig("p1", "g", "eth0", 7, 8, "10.1.255.255", List.of(new Seed("a", 1), new Seed("::1", 2)),
-                Duration.ofMillis(100), Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofMillis(1500),
-                List.of(new SensorSpec("x", "mock"), new SensorSpec("p1-2", "stdin")), Duration.ZERO, Priority.NUMERIC, 2, true, true,
-                Duration.ofDays(400), Path.of("/a"), Path.of("/d"), Path.of("/l"), -1, "eth1", null, null, List.of()), c);
-        assertEquals(100, c.settings().heartbeatIntervalMs());
-        assertEquals(1500, c.settings().joinTimeoutMs());
-        assertEquals("numeric", c.settings().options().priority());
-        assertEquals(400 * 86_400_000L, c.settings().options().keepForMs());
+                "--archive", "/a", "--data-dir", "/d", "--log-dir", "/l", "--http-port", "off", "--http-bind", "eth1",
+                "--max-sensors", "9", "--mdns", "--show-election", "--show-readings").config;
+        assertEquals("p1", c.peerId());
+        assertEquals(new Settings("g", new GroupOptions(2, "numeric", 100, 1_000, 400 * 86_400_000L), Priority.NUMERIC, 2_000, 1_500,
+                List.of(new Seed("a", 1), new Seed("::1", 2))), c.protocol());
+        assertEquals(new PeerConfig.Network("eth0", 7, 8, "10.1.255.255"), c.network());
+        assertEquals(new PeerConfig.Sensing(List.of(new SensorSpec("x", "mock"), new SensorSpec("p1-2", "stdin")), Duration.ZERO, 9),
+                c.sensing());
+        assertEquals(new PeerConfig.Storage(true, true, Duration.ofDays(400), Path.of("/a"), Path.of("/d")), c.storage());
+        assertEquals(new DashboardSettings(DashboardSettings.OFF, "eth1", null, true), c.dashboard());
+        assertEquals(new PeerConfig.Log(Path.of("/l"), true, true), c.log());
+        assertEquals(List.of(), c.warnings());
     }
 
     @Test
@@ -231,26 +244,27 @@ class PeerCommandTest {
         }
         PeerConfig c = run(Map.of("PEER_HEARTBEAT_INTERVAL", "3s", "PEER_SEED", "a:1, b:2", "PEER_SENSOR", "x=mock,none", "PEER_KEEP_DATA",
                 "true", "PEER_FSYNC", "FALSE", "PEER_PEER_ID", "p", "PEER_PORT", "", "PATH", "/bin")).config;
-        assertEquals(Duration.ofSeconds(3), c.heartbeatInterval());
-        assertEquals(List.of(new Seed("a", 1), new Seed("b", 2)), c.seeds());
-        assertEquals(List.of(new SensorSpec("x", "mock"), new SensorSpec("p-2", "none")), c.sensors());
-        assertTrue(c.keepData() && !c.fsync());
+        assertEquals(3_000, c.protocol().heartbeatIntervalMs());
+        assertEquals(List.of(new Seed("a", 1), new Seed("b", 2)), c.protocol().seeds());
+        assertEquals(List.of(new SensorSpec("x", "mock"), new SensorSpec("p-2", "none")), c.sensing().sensors());
+        assertTrue(c.storage().keepData() && !c.storage().fsync());
         assertEquals(List.of(), c.warnings());
     }
 
     @Test
     void readingsAreMadeUpByDefaultOnlyWhereNobodyElseRecordsThemAndNothingIsKept() {
         for (String bind : List.of("127.0.0.1", "127.0.0.9", "localhost", "::1", "[::1]")) {
-            assertEquals(List.of(new SensorSpec("p", "mock")), run(Map.of(), "--peer-id", "p", "--bind", bind).config.sensors(), bind);
+            assertEquals(List.of(new SensorSpec("p", "mock")),
+                    run(Map.of(), "--peer-id", "p", "--bind", bind).config.sensing().sensors(), bind);
         }
         for (String[] args : new String[][] {{"--keep-data"}, {"--bind", "192.0.2.1"}, {"--bind", "no-such-interface"}, {"--bind",
                 "0.0.0.0"}, {"--bind", "192.0.2.1", "--keep-data"}}) {
             Outcome started = run(Map.of("PEER_SENSOR", ""), args);
             assertEquals(0, started.code, started.err);
-            assertEquals(List.of("none"), started.config.sensors().stream().map(SensorSpec::source).toList());
+            assertEquals(List.of("none"), started.config.sensing().sensors().stream().map(SensorSpec::source).toList());
             assertEquals(1, started.config.warnings().stream().filter(w -> w.contains(" without --sensor: ")).count());
             for (String sensor : List.of("none", "mock")) {
-                assertEquals(sensor, run(Map.of("PEER_SENSOR", sensor), args).config.sensors().get(0).source());
+                assertEquals(sensor, run(Map.of("PEER_SENSOR", sensor), args).config.sensing().sensors().get(0).source());
             }
         }
     }
@@ -267,7 +281,7 @@ class PeerCommandTest {
         for (PeerConfig c : List.of(run(environment).config, run(Map.of(), "@" + file).config, run(Map.of(), "--sensor", command,
                 "--sensor-option", "x:temperature-offset=-0.7", "--sensor-option", "time-limit=500ms").config)) {
             assertEquals("[SensorSpec[id=x, source=exec, argument=./read.sh a,b --c=d, options=SensorOptions[all=" + options + "]]]",
-                    c.sensors().toString());
+                    c.sensing().sensors().toString());
         }
     }
 
@@ -368,16 +382,16 @@ class PeerCommandTest {
                 "PEER_KEEP_DATA", "false");
         for (String[] args : List.of(new String[]{"--port", "3", "@" + file}, new String[]{"@" + file, "--port", "3"})) {
             PeerConfig c = run(environment, args).config;
-            assertEquals(3, c.port());
-            assertEquals(2, c.quorum());
-            assertEquals(List.of(new SensorSpec("b", "mock"), new SensorSpec("c", "mock")), c.sensors());
+            assertEquals(3, c.network().port());
+            assertEquals(2, c.protocol().options().quorum());
+            assertEquals(List.of(new SensorSpec("b", "mock"), new SensorSpec("c", "mock")), c.sensing().sensors());
             assertEquals("env", c.group());
-            assertTrue(c.keepData());
+            assertTrue(c.storage().keepData());
         }
         PeerConfig c = run(environment, "@" + file, "--sensor", "d=none", "--keep-data=false").config;
-        assertEquals(List.of(new SensorSpec("d", "none")), c.sensors());
-        assertFalse(c.keepData());
-        assertEquals(5, run(environment, "--port", "4", "--port", "5").config.port());
+        assertEquals(List.of(new SensorSpec("d", "none")), c.sensing().sensors());
+        assertFalse(c.storage().keepData());
+        assertEquals(5, run(environment, "--port", "4", "--port", "5").config.network().port());
     }
 
     @Test
@@ -398,7 +412,7 @@ class PeerCommandTest {
                     assertEquals("peer: " + message.replace("@F", "@" + file) + "\n", run(Map.of(), "@" + file).err);
                 });
         Files.writeString(file, "@" + file + " --port 7");
-        assertEquals(7, run(Map.of(), "@" + file).config.port(), "a file that names itself is read once");
+        assertEquals(7, run(Map.of(), "@" + file).config.network().port(), "a file that names itself is read once");
     }
 
     @Test

@@ -39,7 +39,7 @@ class ReadingLinesTest {
     }
 
     private void join(long held, long last) {
-        lines = new ReadingLines(feed, held);
+        lines = new ReadingLines(feed, held, false);
         lines.onView(last + 1);
     }
 

@@ -13,6 +13,8 @@ import org.slf4j.LoggerFactory;
  * creates it again: otherwise all further lines would go to a deleted file. Any thread.
  */
 public final class LogFile extends RollingFileAppender<ILoggingEvent> {
+    /** The name of this appender. */
+    public static final String NAME = "FILE";
     private static final long AGAIN_NANOS = 1_000_000_000L;
 
     /** The system's key of the open file; null if the system has none. Guarded by the lock of the stream. */

@@ -36,7 +36,7 @@ final class FirstValues {
         List<SensorSpec> sources = peer.options().sensors();
         for (int i = 0; i < sources.size(); i++) {
             if (!old.contains(sources.get(i)) && !NOT_AWAITED.contains(sources.get(i).source())) {
-                awaited.add(peer.config().sensors().get(i).id());
+                awaited.add(peer.config().sensing().sensors().get(i).id());
             }
         }
     }

@@ -85,13 +85,13 @@ record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompte
             String rest = ":" + listener.argument() + "/in/freezer1" + tokens.of(listener).stream().findFirst()
                     .map(token -> "?token=" + URLEncoder.encode(token, StandardCharsets.UTF_8)).orElse("");
             prompter.say("\nConfigure each device to send to this URL. Replace freezer1 with a unique id for the device:");
-            if (config.mdns() && !tokens.isThisMachineOnly()) {
+            if (config.dashboard().mdns() && !tokens.isThisMachineOnly()) {
                 prompter.say("  http://" + GroupName.kept(options.peerDir(), config.group()) + rest
                         + "\nIf a device cannot resolve that name, use the URL below" + (tokens.isShared(listener)
                                 ? ", and also the matching URL of a second host:"
                                 : ". To send to two hosts, add --sensor-option " + listener.id() + ":shared=true on both:"));
             }
-            prompter.say("  http://" + address(config.bind()) + rest);
+            prompter.say("  http://" + address(config.network().bind()) + rest);
             tokens.fileOf(listener)
                     .ifPresent(file -> prompter.say("Devices must send the token in " + file + ": see reference/http-devices.md."));
         }

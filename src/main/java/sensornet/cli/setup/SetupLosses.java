@@ -100,18 +100,18 @@ final class SetupLosses {
     }
 
     private void checkExpiry() throws IOException {
-        if (next.keepFor() == null || !changes(Opt.KEEP_FOR)) {
+        if (next.storage().keepFor() == null || !changes(Opt.KEEP_FOR)) {
             return;
         }
-        Instant limit = Instant.now().minus(next.keepFor());
+        Instant limit = Instant.now().minus(next.storage().keepFor());
         Path peerDir = PeerDirectories.isOfPeer(after.peerDir()) ? after.peerDir() : before.peerDir();
         long rows = PeerDirectories.isOfPeer(peerDir) ? rowsBefore(limit.toEpochMilli(), peerDir) : 0;
-        boolean isShort = next.keepFor().toDays() == 0;
+        boolean isShort = next.storage().keepFor().toDays() == 0;
         if (rows > 0 || isShort) {
-            losses.add("--keep-for " + after.get(Opt.KEEP_FOR, "") + " means " + DurationText.words(next.keepFor().toMillis())
+            losses.add("--keep-for " + after.get(Opt.KEEP_FOR, "") + " means " + DurationText.words(next.storage().keepFor().toMillis())
                     + (isShort ? " (a year is 365d)" : "") + ". It permanently deletes all older readings"
                     + firstToGo(rows, limit)
-                    + (next.archive() == null ? "." : ". Only the archive keeps them."));
+                    + (next.storage().archive() == null ? "." : ". Only the archive keeps them."));
         } else if (logbook.hasImportBefore(limit.toEpochMilli())) {
             // Imported rows come after newer rows in the files, so rowsBefore() can miss them.
             losses.add("With --keep-for " + after.get(Opt.KEEP_FOR, "") + ", the imported readings from before "
@@ -159,11 +159,12 @@ final class SetupLosses {
         if (others.contains(after.peerId())) {
             losses.add("Another host is called " + after.peerId() + ", and host names must be unique in a group.");
         }
-        if (changes(Opt.KEEP_DATA) && !next.keepData()) {
+        if (changes(Opt.KEEP_DATA) && !next.storage().keepData()) {
             losses.add("Without --keep-data, a peer does not keep its history and rules across a restart.");
         }
-        if (changes(Opt.QUORUM) && next.quorum() > others.size() + 1) {
-            losses.add("With --quorum " + next.quorum() + ", nothing is recorded or monitored until that many hosts are running.");
+        if (changes(Opt.QUORUM) && next.protocol().options().quorum() > others.size() + 1) {
+            losses.add("With --quorum " + next.protocol().options().quorum()
+                    + ", nothing is recorded or monitored until that many hosts are running.");
         }
     }
 
@@ -187,8 +188,8 @@ final class SetupLosses {
             if (kept.stream().noneMatch(spec -> ids.contains(spec.id()) && !spec.source().equals("none")
                     && (!spec.isMock() || old.isMock()))) {
                 losses.add(name + " (" + old.source() + ") will no longer be measured. Its rules stay, and will raise a silence alarm.");
-            } else if (changes(Opt.SENSOR_INTERVAL) && next.sensorInterval().compareTo(LONG_INTERVAL) >= 0) {
-                losses.add(name + " is measured only every " + DurationText.words(next.sensorInterval().toMillis()) + ".");
+            } else if (changes(Opt.SENSOR_INTERVAL) && next.sensing().interval().compareTo(LONG_INTERVAL) >= 0) {
+                losses.add(name + " is measured only every " + DurationText.words(next.sensing().interval().toMillis()) + ".");
             }
         }
         checkBluetooth(known, kept);
@@ -279,8 +280,8 @@ final class SetupLosses {
             losses.add("With a different " + String.join(" and ", causes) + ", this host and " + String.join(", ", otherMembers)
                     + " will record separately and report each other as missing, until you paste the new join line on the other hosts.");
         }
-        if (changes(Opt.BIND) && Interfaces.isThisMachineOnly(next.bind())) {
-            losses.add("With --bind " + next.bind() + ", this host no longer reaches " + String.join(", ", otherMembers) + ".");
+        if (changes(Opt.BIND) && Interfaces.isThisMachineOnly(next.network().bind())) {
+            losses.add("With --bind " + next.network().bind() + ", this host no longer reaches " + String.join(", ", otherMembers) + ".");
         }
     }
 }

@@ -27,8 +27,8 @@ final class UnusedOptions {
      */
     static List<String> optionsForNoSensor(PeerConfig config, Collection<String> recorded) {
         Set<String> known = new TreeSet<>(recorded);
-        config.sensors().forEach(spec -> known.add(spec.id()));
-        return config.sensors().stream().flatMap(spec -> spec.options().all().stream())
+        config.sensing().sensors().forEach(spec -> known.add(spec.id()));
+        return config.sensing().sensors().stream().flatMap(spec -> spec.options().all().stream())
                 // A gateway whose uploads are split into sensors by name may have no readings under its own id.
                 .filter(option -> !option.value().endsWith(":name"))
                 .map(SensorOption::sensor).distinct()
