@@ -17,8 +17,7 @@ record PeerCalibration(List<SensorSpec> given, TemperatureOffsets offsets, First
     }
 
     List<SensorSpec> sensors() {
-        return given.stream().map(spec -> new SensorSpec(spec.id(), spec.source(), spec.argument(),
-                new SensorOptions(spec.options().all(), offsets, choices))).toList();
+        return given.stream().map(spec -> spec.with(new SensorOptions(spec.options().all(), offsets, choices))).toList();
     }
 
     void keepChoicesIn(Logbook logbook, BooleanSupplier caughtUp) {

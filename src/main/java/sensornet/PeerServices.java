@@ -2,6 +2,7 @@ package sensornet;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -11,7 +12,6 @@ import sensornet.alarm.OwnHost;
 import sensornet.alarm.Rule;
 import sensornet.base.Counters;
 import sensornet.catalog.LiveCatalog;
-import sensornet.client.HttpText;
 import sensornet.export.table.RecordView;
 import sensornet.feed.JournalViews;
 import sensornet.feed.RecordFeed;
@@ -38,10 +38,8 @@ import sensornet.shared.SharingReport;
 import sensornet.shared.threads.PeerSharing;
 import sensornet.status.DiskSpace;
 import sensornet.status.ReadingLines;
-import sensornet.status.StatusSource;
 import sensornet.store.DataDirectory;
 import sensornet.store.StoreThread;
-import sensornet.store.TimedDisk;
 import sensornet.summary.Summaries;
 
 /** Assembles the services built on the replicated log and the logbook: history queries, current values, names, alarms and imports. */
@@ -154,13 +152,13 @@ final class PeerServices implements AutoCloseable {
     }
 
     /** Registers all HTTP routes. Called again when the dashboard moves to another address. */
-    void serve(HttpFront http, StatusSource status, TimedDisk disk, String version) {
-        PeerPages.Sources sources = new PeerPages.Sources(config.peerDir(), history, feed, currentValues, alarms, catalog);
-        PeerPages.serve(http, status, sources, disk, config.network().broadcastPort(), version, new HttpText(config.tls()));
-        PeerPages.serveLogbook(http, sources, logbook, catalog, imports.desk(), summaries, health::findings,
-                new ExportRoutes(config.group(), config.peerDir(), history, logbook, catalog, delivered, this::held, alarms::isCurrent));
-        PeerPages.servePeopleAndLinks(http, sources, logbook, config.notifySettings(), alarms.notifier(), status, config.tls());
-        PeerPages.serveProbes(http, sources, logbook, catalog, status, health::isMonitored);
+    void serve(HttpFront http, PeerPages.Host host) {
+        Path directory = config.peerDir();
+        ExportRoutes exports = new ExportRoutes(config.group(), directory, history, logbook, catalog, delivered, this::held,
+                alarms::isCurrent);
+        PeerPages.serve(http, host,
+                new PeerPages.Sources(directory, history, feed, currentValues, logbook, catalog, imports.desk(), exports),
+                new PeerPages.Monitoring(alarms, health::isMonitored, config.notifySettings(), alarms.notifier(), summaries));
     }
 
     void listen(Listeners listeners, Counters counters) {

@@ -2,6 +2,7 @@ package sensornet.http;
 
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import sensornet.client.PeerClient;
 import sensornet.logbook.Roster;
@@ -13,12 +14,12 @@ final class CommandReadiness {
     private CommandReadiness() {
     }
 
-    static void answer(HttpExchange exchange, Snapshot state, Roster roster, PeerPages.Sources sources) throws IOException {
-        Optional<String> obstacle = obstacle(state, roster, sources);
+    static void answer(HttpExchange exchange, Snapshot state, Roster roster, Path directory, AlarmService alarms) throws IOException {
+        Optional<String> obstacle = obstacle(state, roster, directory, alarms);
         Answers.text(exchange, obstacle.isEmpty() ? 200 : 503, obstacle.orElse(PeerClient.READY_FOR_COMMANDS) + "\n");
     }
 
-    static Optional<String> obstacle(Snapshot state, Roster roster, PeerPages.Sources sources) {
+    static Optional<String> obstacle(Snapshot state, Roster roster, Path directory, AlarmService alarms) {
         if (state.notReady() != null) {
             return Optional.of(state.notReady());
         }
@@ -26,10 +27,10 @@ final class CommandReadiness {
             return Optional.of("it is fetching the logbook");
         }
         // After a restart, only the file still knows the other hosts.
-        boolean knowsOthers = !state.missing().isEmpty() || sources.directory().resolve(DataDirectory.KNOWN_HOSTS).toFile().length() > 0;
+        boolean knowsOthers = !state.missing().isEmpty() || directory.resolve(DataDirectory.KNOWN_HOSTS).toFile().length() > 0;
         if (roster.members().size() == 1 && knowsOthers) {
             return Optional.of("it cannot reach the other hosts");
         }
-        return sources.alarms().isResponsive() ? Optional.empty() : Optional.of("it is stalled");
+        return alarms.isResponsive() ? Optional.empty() : Optional.of("it is stalled");
     }
 }

@@ -37,6 +37,7 @@ import sensornet.http.DashboardSettings;
 import sensornet.model.GroupOptions;
 import sensornet.notify.NotifySettings;
 import sensornet.sensor.SensorSpec;
+import sensornet.sensor.source.SensorOptions;
 
 class PeerCommandTest {
     /** What a command line came to; {@code config} is null if no peer was run. */
@@ -67,7 +68,7 @@ class PeerCommandTest {
         assertEquals(new Settings("sensors", new GroupOptions(1, "id", 5_000, 20_000, 0), Priority.ID, 5_000, 2_000, List.of()),
                 c.protocol());
         assertEquals(new PeerConfig.Network("127.0.0.1", 0, 9999, null), c.network());
-        assertEquals(new PeerConfig.Sensing(List.of(new SensorSpec(c.peerId(), "mock")), Duration.ofSeconds(15), 20_000), c.sensing());
+        assertEquals(new PeerConfig.Sensing(List.of(spec(c.peerId(), "mock")), Duration.ofSeconds(15), 20_000), c.sensing());
         assertEquals(new PeerConfig.Storage(false, false, null, null, Path.of("data")), c.storage());
         assertEquals(new DashboardSettings(0, null, null, false), c.dashboard());
         assertEquals(NotifySettings.NONE, c.notifySettings());
@@ -90,7 +91,7 @@ class PeerCommandTest {
         assertEquals(new Settings("g", new GroupOptions(2, "numeric", 100, 1_000, 400 * 86_400_000L), Priority.NUMERIC, 2_000, 1_500,
                 List.of(new Seed("a", 1), new Seed("::1", 2))), c.protocol());
         assertEquals(new PeerConfig.Network("eth0", 7, 8, "10.1.255.255"), c.network());
-        assertEquals(new PeerConfig.Sensing(List.of(new SensorSpec("x", "mock"), new SensorSpec("p1-2", "stdin")), Duration.ZERO, 9),
+        assertEquals(new PeerConfig.Sensing(List.of(spec("x", "mock"), spec("p1-2", "stdin")), Duration.ZERO, 9),
                 c.sensing());
         assertEquals(new PeerConfig.Storage(true, true, Duration.ofDays(400), Path.of("/a"), Path.of("/d")), c.storage());
         assertEquals(new DashboardSettings(DashboardSettings.OFF, "eth1", null, true), c.dashboard());
@@ -246,7 +247,7 @@ class PeerCommandTest {
                 "true", "PEER_FSYNC", "FALSE", "PEER_PEER_ID", "p", "PEER_PORT", "", "PATH", "/bin")).config;
         assertEquals(3_000, c.protocol().heartbeatIntervalMs());
         assertEquals(List.of(new Seed("a", 1), new Seed("b", 2)), c.protocol().seeds());
-        assertEquals(List.of(new SensorSpec("x", "mock"), new SensorSpec("p-2", "none")), c.sensing().sensors());
+        assertEquals(List.of(spec("x", "mock"), spec("p-2", "none")), c.sensing().sensors());
         assertTrue(c.storage().keepData() && !c.storage().fsync());
         assertEquals(List.of(), c.warnings());
     }
@@ -254,7 +255,7 @@ class PeerCommandTest {
     @Test
     void readingsAreMadeUpByDefaultOnlyWhereNobodyElseRecordsThemAndNothingIsKept() {
         for (String bind : List.of("127.0.0.1", "127.0.0.9", "localhost", "::1", "[::1]")) {
-            assertEquals(List.of(new SensorSpec("p", "mock")),
+            assertEquals(List.of(spec("p", "mock")),
                     run(Map.of(), "--peer-id", "p", "--bind", bind).config.sensing().sensors(), bind);
         }
         for (String[] args : new String[][] {{"--keep-data"}, {"--bind", "192.0.2.1"}, {"--bind", "no-such-interface"}, {"--bind",
@@ -280,8 +281,10 @@ class PeerCommandTest {
                 "x:temperature-offset=-0.7,time-limit=500ms");
         for (PeerConfig c : List.of(run(environment).config, run(Map.of(), "@" + file).config, run(Map.of(), "--sensor", command,
                 "--sensor-option", "x:temperature-offset=-0.7", "--sensor-option", "time-limit=500ms").config)) {
-            assertEquals("[SensorSpec[id=x, source=exec, argument=./read.sh a,b --c=d, options=SensorOptions[all=" + options + "]]]",
-                    c.sensing().sensors().toString());
+            assertEquals(1, c.sensing().sensors().size());
+            SensorSpec x = c.sensing().sensors().get(0);
+            assertEquals(command, x.id() + "=" + x.source() + ":" + x.argument());
+            assertEquals(options, x.options().all().toString());
         }
     }
 
@@ -384,12 +387,12 @@ class PeerCommandTest {
             PeerConfig c = run(environment, args).config;
             assertEquals(3, c.network().port());
             assertEquals(2, c.protocol().options().quorum());
-            assertEquals(List.of(new SensorSpec("b", "mock"), new SensorSpec("c", "mock")), c.sensing().sensors());
+            assertEquals(List.of(spec("b", "mock"), spec("c", "mock")), c.sensing().sensors());
             assertEquals("env", c.group());
             assertTrue(c.storage().keepData());
         }
         PeerConfig c = run(environment, "@" + file, "--sensor", "d=none", "--keep-data=false").config;
-        assertEquals(List.of(new SensorSpec("d", "none")), c.sensing().sensors());
+        assertEquals(List.of(spec("d", "none")), c.sensing().sensors());
         assertFalse(c.storage().keepData());
         assertEquals(5, run(environment, "--port", "4", "--port", "5").config.network().port());
     }
@@ -482,5 +485,9 @@ class PeerCommandTest {
                 .execute(List.of(args), environment);
         return new Outcome(code, out.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n"),
                 err.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n"), seen[0]);
+    }
+
+    private static SensorSpec spec(String id, String source) {
+        return new SensorSpec(id, source, "", SensorOptions.NONE, false);
     }
 }

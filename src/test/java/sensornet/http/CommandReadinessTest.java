@@ -22,6 +22,6 @@ class CommandReadinessTest {
         Snapshot state = new Snapshot(null, self, "g", null, phase, view, true, false, 1, 0, 0, 0, 0, 0,
                 null, 0, List.of(), 0, 0, List.of(), null, 0, null, null, null, List.of(), null, List.of(), List.of());
         Roster notCaughtUp = new Roster("a", List.of("a"), true, false);
-        assertEquals(Optional.of(expected), CommandReadiness.obstacle(state, notCaughtUp, null));
+        assertEquals(Optional.of(expected), CommandReadiness.obstacle(state, notCaughtUp, null, null));
     }
 }

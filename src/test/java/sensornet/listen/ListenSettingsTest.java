@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,7 @@ class ListenSettingsTest {
     private static List<ListenSettings> onLan(List<String> sensors, String... options) {
         List<SensorSpec> specs = SensorSpec.parseAll(sensors, "p");
         for (String option : options) {
-            specs = SensorSpec.withOption(specs, option, Duration::parse);
+            specs = SensorSpec.withOption(specs, option);
         }
         return ListenSettings.of(specs, false);
     }
@@ -32,7 +31,7 @@ class ListenSettingsTest {
     @Test
     void eachLineOfTheTokenFileIsAValidTokenAndIsMasked(@TempDir Path dir) throws IOException {
         Path file = Files.writeString(dir.resolve("token"), "0123456789abcdef\r\n\r\n token-of-another-host\r\n");
-        ListenSettings port = onLan(List.of("listen:8086"), "token-file=" + file, "shared=true", "dedup=PT5S").get(0);
+        ListenSettings port = onLan(List.of("listen:8086"), "token-file=" + file, "shared=true", "dedup=5s").get(0);
         assertEquals(List.of(true, true, false),
                 Stream.of("0123456789abcdef", "token-of-another-host", "").map(port.token()::isValue).toList());
         assertEquals("*** ***", port.masked("0123456789abcdef token-of-another-host"));

@@ -52,7 +52,7 @@ final class ListenerRig implements AutoCloseable {
     }
 
     static ListenSettings settings(String token, String... options) {
-        return new ListenSettings("own", 0, new SensorOptions(Arrays.stream(options).map(each -> SensorOption.parse(each, Duration::parse))
+        return new ListenSettings("own", 0, new SensorOptions(Arrays.stream(options).map(each -> SensorOption.parse(each))
                 .toList()), token == null ? null : new DeviceToken(List.of(token)));
     }
 

@@ -125,7 +125,7 @@ class UploadQueueTest {
 
     @Test
     void readingFromARejectedRequestIsRecordedOnceWhenResentWithinTheDedupWindow() throws IOException {
-        try (ListenerRig radio = new ListenerRig(dir, new MemoryRecord(), null, "dedup=PT5S")) {
+        try (ListenerRig radio = new ListenerRig(dir, new MemoryRecord(), null, "dedup=5s")) {
             assertStatus(400, radio.post("/in/a", "{\"temp\":1}\n{\"temp\n"));
             assertStatus(200, radio.post("/in/a", "{\"temp\":1}"));
             assertStatus(200, radio.post("/in/a", "{\"temp\":1}"));

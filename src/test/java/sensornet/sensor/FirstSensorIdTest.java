@@ -13,6 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.Needs;
 import sensornet.sensor.device.FakeSysfs;
+import sensornet.sensor.source.FormerIds;
+import sensornet.sensor.source.SettledIds;
+import sensornet.sensor.source.SourceSharing;
 
 /** Release 0.1.0 called the first of several unnamed sensors {@code p-1}. */
 class FirstSensorIdTest {
@@ -49,11 +52,12 @@ class FirstSensorIdTest {
     private List<String> first(String source, Set<String> recorded, String... options) {
         List<SensorSpec> specs = SensorSpec.parseAll(List.of(source, "none"), "p");
         for (String option : options) {
-            specs = SensorSpec.withOption(specs, option, Duration::parse);
+            specs = SensorSpec.withOption(specs, option);
         }
         List<String> taken = new CopyOnWriteArrayList<>();
         Sensors sensors = Sensors.start(specs, Duration.ofHours(1), (b, n) -> taken.add(new String(b, StandardCharsets.US_ASCII)),
-                new Sensors.World(InputStream.nullInputStream(), Measuring.CLOCK, null, sysfs), "p", recorded::contains);
+                new Sensors.World(InputStream.nullInputStream(), Measuring.CLOCK, null, sysfs),
+                new SensorOwner("p", new SettledIds(), new FormerIds(recorded::contains, null), SourceSharing.NONE));
         try (sensors) {
             Eventually.until("a reading", () -> !taken.isEmpty());
         }

@@ -9,7 +9,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.SettledIds;
+import sensornet.sensor.source.SourceSharing;
 
 /** The sensors of a peer, running, and what they have handed over. */
 public final class Measuring implements AutoCloseable {
@@ -28,11 +30,12 @@ public final class Measuring implements AutoCloseable {
     public Measuring(Path sysfs, SettledIds ids, List<String> sources, String... options) {
         List<SensorSpec> specs = SensorSpec.parseAll(sources, "p");
         for (String option : options) {
-            specs = SensorSpec.withOption(specs, option, text -> Duration.parse("PT" + text));
+            specs = SensorSpec.withOption(specs, option);
         }
         sensors = Sensors.start(specs, Duration.ofMillis(20), (b, n) ->
                 payloads.addAll(List.of(new String(b, StandardCharsets.US_ASCII).split(";"))),
-                new Sensors.World(InputStream.nullInputStream(), CLOCK, null, sysfs, ids));
+                new Sensors.World(InputStream.nullInputStream(), CLOCK, null, sysfs),
+                new SensorOwner("", ids, FormerIds.NONE, SourceSharing.NONE));
     }
 
     /** {@code sensor|temperature|humidity|pressure}, in their order. */

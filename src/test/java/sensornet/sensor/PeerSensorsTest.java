@@ -129,7 +129,7 @@ class PeerSensorsTest {
         List<SensorSpec> options = SensorSpec.parseAll(List.of(option), "a");
         Sensors configured = Sensors.start(options, Duration.ofMillis(20),
                 (payloads, count) -> recorded.add(new String(payloads, StandardCharsets.US_ASCII).split("\\|")[1]),
-                new Sensors.World(InputStream.nullInputStream(), Clock.systemUTC(), Instant.EPOCH, sysfs));
+                new Sensors.World(InputStream.nullInputStream(), Clock.systemUTC(), Instant.EPOCH, sysfs), SensorOwner.none());
         sensors = new PeerSensors(logbook, options, configured, TemperatureOffsets.NONE);
         sensors.update();
     }

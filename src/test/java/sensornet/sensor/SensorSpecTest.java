@@ -19,13 +19,13 @@ class SensorSpecTest {
 
     @Test
     void aLoneSensorHasThePeersId() {
-        assertEquals(List.of(new SensorSpec("attic", "mock")), SensorSpec.parseAll(List.of("mock"), "attic"));
-        assertEquals(List.of(new SensorSpec("roof", "mock")), SensorSpec.parseAll(List.of("roof=mock"), "attic"));
+        assertEquals(List.of(spec("attic", "mock")), SensorSpec.parseAll(List.of("mock"), "attic"));
+        assertEquals(List.of(spec("roof", "mock")), SensorSpec.parseAll(List.of("roof=mock"), "attic"));
     }
 
     @Test
     void ofSeveralTheFirstKeepsThePeersIdAndTheOthersAreNumbered() {
-        assertEquals(List.of(new SensorSpec("attic", "mock"), new SensorSpec("roof", "mock"), new SensorSpec("attic-3", "stdin")),
+        assertEquals(List.of(spec("attic", "mock"), spec("roof", "mock"), spec("attic-3", "stdin")),
                 SensorSpec.parseAll(List.of("mock", "roof=mock", "stdin"), "attic"));
     }
 
@@ -43,11 +43,12 @@ class SensorSpecTest {
 
     @Test
     void whatStandsBehindTheFirstColonBelongsToTheSource() {
-        assertEquals(new SensorSpec("attic", "iio", "bme280", SensorOptions.NONE), SensorSpec.parse("attic=iio:bme280", "p"));
-        assertEquals(new SensorSpec("p", "iio", "/sys/bus/iio/devices/iio:device0", SensorOptions.NONE),
+        assertEquals(new SensorSpec("attic", "iio", "bme280", SensorOptions.NONE, false), SensorSpec.parse("attic=iio:bme280", "p"));
+        assertEquals(new SensorSpec("p", "iio", "/sys/bus/iio/devices/iio:device0", SensorOptions.NONE, false),
                 SensorSpec.parse("iio:/sys/bus/iio/devices/iio:device0", "p"));
-        assertEquals(new SensorSpec("p", "exec", "A=1 ./read.sh x=y,z", SensorOptions.NONE), SensorSpec.parse("exec:A=1 ./read.sh x=y,z", "p"));
-        assertEquals(new SensorSpec("radio", "follow", "rtl_433 -F json -f 433.92M", SensorOptions.NONE),
+        assertEquals(new SensorSpec("p", "exec", "A=1 ./read.sh x=y,z", SensorOptions.NONE, false),
+                SensorSpec.parse("exec:A=1 ./read.sh x=y,z", "p"));
+        assertEquals(new SensorSpec("radio", "follow", "rtl_433 -F json -f 433.92M", SensorOptions.NONE, false),
                 SensorSpec.parse("radio=follow:rtl_433 -F json -f 433.92M", "p"));
     }
 
@@ -66,13 +67,13 @@ class SensorSpecTest {
         assertEquals("the source exec does not support humidity-unit: it supports temperature-offset, humidity-offset, pressure-offset,"
                 + " temperature-range, humidity-range, pressure-range, time-limit, map, only, drop, dedup, time-zone, shared", refusedOption("a:humidity-unit=percent", "a=exec:x"));
         // A program reports ids of its own, so that it may be the one meant.
-        assertEquals("b", SensorSpec.withOption(SensorSpec.parseAll(List.of("a=follow:x", "c=mock"), "p"), "b:temperature-offset=1",
-                t -> Duration.ZERO).get(0).options().all().get(0).sensor());
+        assertEquals("b", SensorSpec.withOption(SensorSpec.parseAll(List.of("a=follow:x", "c=mock"), "p"), "b:temperature-offset=1")
+                .get(0).options().all().get(0).sensor());
     }
 
     private static String refusedOption(String option, String... texts) {
-        return assertThrows(IllegalArgumentException.class, () -> SensorSpec.withOption(SensorSpec.parseAll(List.of(texts), "p"), option,
-                t -> Duration.ZERO)).getMessage();
+        return assertThrows(IllegalArgumentException.class, () -> SensorSpec.withOption(SensorSpec.parseAll(List.of(texts), "p"), option))
+                .getMessage();
     }
 
     @Test
@@ -80,7 +81,8 @@ class SensorSpecTest {
         BlockingQueue<String> threads = new LinkedBlockingQueue<>();
         try (Sensors sensors = Sensors.start(SensorSpec.parseAll(List.of("roof=mock", "none", "stdin"), "p"), Duration.ofHours(1),
                 (b, n) -> threads.add(Thread.currentThread().getName()),
-                new Sensors.World(new ByteArrayInputStream("s,,1,,".getBytes()), Clock.systemUTC(), null, Sysfs.ROOT))) {
+                new Sensors.World(new ByteArrayInputStream("s,,1,,".getBytes()), Clock.systemUTC(), null, Sysfs.ROOT),
+                SensorOwner.none())) {
             List<String> seen = List.of(threads.poll(10, TimeUnit.SECONDS), threads.poll(10, TimeUnit.SECONDS));
             assertTrue(seen.contains("sensor-roof") && seen.contains("sensor-p-3"), seen.toString());
         }
@@ -92,7 +94,7 @@ class SensorSpecTest {
         Sensors sensors = Sensors.start(SensorSpec.parseAll(List.of("mock"), "p"), Duration.ofMillis(1), (b, n) -> {
             inPut.add(Thread.currentThread());
             new java.util.concurrent.CountDownLatch(1).await();
-        }, new Sensors.World(null, Clock.systemUTC(), null, Sysfs.ROOT));
+        }, new Sensors.World(null, Clock.systemUTC(), null, Sysfs.ROOT), SensorOwner.none());
         Thread thread = inPut.poll(10, TimeUnit.SECONDS);
         sensors.close();
         thread.join(10_000);
@@ -101,5 +103,9 @@ class SensorSpecTest {
 
     private static String refusal(String... texts) {
         return assertThrows(IllegalArgumentException.class, () -> SensorSpec.parseAll(List.of(texts), "p")).getMessage();
+    }
+
+    private static SensorSpec spec(String id, String source) {
+        return new SensorSpec(id, source, "", SensorOptions.NONE, false);
     }
 }

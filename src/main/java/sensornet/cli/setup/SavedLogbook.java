@@ -28,7 +28,6 @@ import sensornet.notify.delivery.ChannelOffer;
 import sensornet.notify.delivery.LostChannels;
 import sensornet.notify.delivery.Person;
 import sensornet.sensor.SensorSpec;
-import sensornet.sensor.device.WiredProbes;
 import sensornet.sensor.source.SensorOptions;
 import sensornet.store.logbook.LogbookScan;
 
@@ -72,7 +71,7 @@ final class SavedLogbook {
     /** Returns the probes that were added to the host on the dashboard, each as the equivalent {@code --sensor} option. */
     List<SensorSpec> addedProbes(String host) {
         return ProbeUse.added(all(ProbeUse.KIND)).filter(use -> use.isReadBy(host))
-                .map(use -> new SensorSpec(use.id(), WiredProbes.SOURCE, use.serial(), SensorOptions.NONE)).toList();
+                .map(use -> SensorSpec.addedProbe(use.id(), use.serial(), SensorOptions.NONE)).toList();
     }
 
     /** Returns whether the host's option selects a probe that was replaced or moved on the dashboard. */

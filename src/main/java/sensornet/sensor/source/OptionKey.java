@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import sensornet.base.text.DurationText;
 import sensornet.base.text.ZoneNames;
 import sensornet.payload.QuantityNames;
 
@@ -62,10 +62,9 @@ public enum OptionKey {
     /**
      * Checks a value and returns it in the form in which {@link SensorOptions} reads it.
      *
-     * @param durations reads a duration in the form that options have, with the same kind of exception
      * @throws IllegalArgumentException with the rest of a sentence that begins with the value
      */
-    String normalise(String value, Function<String, Duration> durations) {
+    String normalise(String value) {
         switch (this) {
             case TEMPERATURE_OFFSET, HUMIDITY_OFFSET, PRESSURE_OFFSET -> {
                 if (!value.matches("[+-]?\\d{1,9}(\\.\\d{1,9})?")) {
@@ -108,7 +107,7 @@ public enum OptionKey {
                         .orElseThrow(() -> new IllegalArgumentException("must be a time zone such as Europe/Berlin, UTC or +01:00"));
             }
             default -> {
-                Duration duration = durations.apply(value);
+                Duration duration = DurationText.parse(value);
                 if (duration.toMillis() < 1) {
                     throw new IllegalArgumentException("must be at least 1ms");
                 }

@@ -19,7 +19,7 @@ public enum Quantity {
         this.column = column;
     }
 
-    /** Null if none of the three has that dimension. No API. */
+    /** Null if none of the three has that dimension. */
     public static Quantity measuring(Dimension dimension) {
         return dimension == Dimension.TEMPERATURE ? TEMPERATURE : dimension == Dimension.PERCENTAGE ? HUMIDITY
                 : dimension == Dimension.PRESSURE ? PRESSURE : null;

@@ -1,8 +1,6 @@
 package sensornet.sensor.source;
 
-import java.time.Duration;
 import java.util.EnumSet;
-import java.util.function.Function;
 
 /**
  * One {@code --sensor-option}.
@@ -17,7 +15,7 @@ public record SensorOption(String sensor, OptionKey key, String value) {
      *
      * @throws IllegalArgumentException with one line
      */
-    public static SensorOption parse(String text, Function<String, Duration> durations) {
+    public static SensorOption parse(String text) {
         int equals = text.indexOf('=');
         if (equals < 0) {
             throw new IllegalArgumentException("is not [ID:]KEY=VALUE, such as attic:temperature-offset=-0.7");
@@ -35,7 +33,7 @@ public record SensorOption(String sensor, OptionKey key, String value) {
         }
         String value = text.substring(equals + 1);
         try {
-            return new SensorOption(sensor, key, key.normalise(value, durations));
+            return new SensorOption(sensor, key, key.normalise(value));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(word + " " + Texts.shown(value) + " " + e.getMessage());
         }

@@ -19,8 +19,8 @@ import sensornet.internal.choice.FirstChoices;
  * Every {@code --sensor-option} of a peer. An option for one sensor replaces one for all sensors. Of several equal ones
  * the last counts. But of {@code map}, {@code only} and {@code drop}, all that apply to the sensor count.
  *
- * @param calibrated the offsets that the group has decided on; no API
- * @param choices the columns and ids that the group has chosen; no API
+ * @param calibrated the offsets that the group has decided on
+ * @param choices the columns and ids that the group has chosen
  */
 public record SensorOptions(List<SensorOption> all, TemperatureOffsets calibrated, FirstChoices choices) {
     public static final SensorOptions NONE = new SensorOptions(List.of());
@@ -31,12 +31,9 @@ public record SensorOptions(List<SensorOption> all, TemperatureOffsets calibrate
         all = List.copyOf(all);
     }
 
-    public SensorOptions(List<SensorOption> all, TemperatureOffsets calibrated) {
-        this(all, calibrated, FirstChoices.NONE);
-    }
-
+    /** The options as they are parsed, before a running peer adds what its group has decided. */
     public SensorOptions(List<SensorOption> all) {
-        this(all, TemperatureOffsets.NONE);
+        this(all, TemperatureOffsets.NONE, FirstChoices.NONE);
     }
 
     /**
@@ -120,11 +117,6 @@ public record SensorOptions(List<SensorOption> all, TemperatureOffsets calibrate
     /** Whether there are any {@link #fieldRules}. */
     public boolean haveFieldRules() {
         return all.stream().anyMatch(option -> OptionKey.FIELDS.contains(option.key()));
-    }
-
-    @Override
-    public String toString() {
-        return "SensorOptions[all=" + all + "]";
     }
 
     private String value(String reported, String own, OptionKey key) {

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import sensornet.alarm.AlarmRecords;
 import sensornet.base.Counters;
 import sensornet.catalog.CatalogDesk;
 import sensornet.catalog.LiveCatalog;
@@ -54,7 +55,7 @@ final class ServedRecord implements AutoCloseable {
         this.dir = Files.createDirectories(dir);
         front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters());
         new ExportRoutes("lab", dir, new SensorHistory(dir), logbook, catalog, sequence::get,
-                () -> new DiskSpace.Held(true, expired, sequence.get())).serve(front);
+                () -> new DiskSpace.Held(true, expired, sequence.get()), AlarmRecords.stillAcknowledged(logbook)).serve(front);
         front.serve("/healthz", exchange -> exchange.sendResponseHeaders(200, -1));
         front.start();
     }

@@ -117,7 +117,7 @@ class SetupCommandTest {
                 "--notify", "sms=text:cat", "--keep-for", "400d");
         setup("b", first, "--yes", "--join");
         assertEquals(read("a/group.key"), read("b/group.key"));
-        assertEquals(options("a").check().settings(), options("b").check().settings());
+        assertEquals(options("a").check().protocol(), options("b").check().protocol());
         assertEquals(List.of(NTFY + "?priority=5"), options("b").all(Opt.NOTIFY));
         assertEquals(List.of("none"), options("b").all(Opt.SENSOR));
         assertNotEquals(options("a").peerId(), options("b").peerId());

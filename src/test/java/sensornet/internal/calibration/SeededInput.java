@@ -1,9 +1,9 @@
 package sensornet.internal.calibration;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import sensornet.internal.choice.FirstChoices;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.sensor.source.SensorOption;
@@ -32,7 +32,7 @@ public final class SeededInput {
     }
 
     public SensorOptions options() {
-        return new SensorOptions(option.isEmpty() ? List.of() : List.of(SensorOption.parse(option, Duration::parse)), offsets);
+        return new SensorOptions(option.isEmpty() ? List.of() : List.of(SensorOption.parse(option)), offsets, FirstChoices.NONE);
     }
 
     /** With an empty offset, the calibration is taken back. */

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -120,7 +119,7 @@ class GateTest {
     }
 
     private Gate gate(Ranges ranges, String... options) {
-        List<SensorOption> all = Arrays.stream(options).map(o -> SensorOption.parse(o, t -> Duration.ZERO)).toList();
+        List<SensorOption> all = Arrays.stream(options).map(o -> SensorOption.parse(o)).toList();
         return new Gate("attic", "attic", () -> ranges, new SensorOptions(all), spells);
     }
 

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -68,6 +67,6 @@ class BluetoothRadioTest {
     void bluetoothSensorsAreSharedByDefaultButStdinSensorsAreNot() {
         List<SensorSpec> specs = SensorSpec.parseAll(List.of("bluetooth", "stdin"), "a");
         assertEquals(List.of(true, false), specs.stream().map(spec -> spec.options().isShared("ble-a4c138000001", spec.id())).toList());
-        assertFalse(SensorSpec.withOption(specs, "shared=false", Duration::parse).get(0).options().isShared("ble-a4c138000001", "a"));
+        assertFalse(SensorSpec.withOption(specs, "shared=false").get(0).options().isShared("ble-a4c138000001", "a"));
     }
 }

@@ -102,7 +102,7 @@ class ExecPollTest {
     void aProgramThatHangsIsEndedWithAllItsChildrenAndHoldsUpNothingElse() throws IOException {
         Path script = script("sleep 1000 &", "echo $! >> " + dir + "/child", "sleep 1000");
         try (Logged log = new Logged(); Measuring measuring = new Measuring(dir, List.of("x=exec:" + script, "y=exec:echo ,,1,,"),
-                "x:time-limit=0.2S")) {
+                "x:time-limit=0.2s")) {
             log.await("WARN Sensor x: no reading: '" + shown(script) + "' did not end within 200 ms and was ended");
             int before = measuring.taken().size();
             Eventually.until("the other one goes on", () -> measuring.taken().size() > before + 3);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sensornet.sensor.Eventually;
 import sensornet.sensor.Logged;
 import sensornet.sensor.Measuring;
+import sensornet.sensor.SensorOwner;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.Sensors;
 import sensornet.sensor.source.SensorOptions;
@@ -126,7 +127,7 @@ class FollowSourceTest {
         Sensors sensors = Sensors.start(List.of(spec), Duration.ZERO, (b, n) -> {
             puts.incrementAndGet();
             new java.util.concurrent.CountDownLatch(1).await();
-        }, new Sensors.World(null, Measuring.CLOCK, null, dir));
+        }, new Sensors.World(null, Measuring.CLOCK, null, dir), SensorOwner.none());
         try {
             // A full pipe (64 KiB) and our buffer are all that can be under way: the program stands still.
             String[] last = {""};
@@ -151,7 +152,7 @@ class FollowSourceTest {
     void aProgramThatHangsSilentlyIsEndedIfAUserSaysHowLongSilenceCanBe() throws IOException {
         Path script = script("echo ',,1,,'", "exec sleep 1000");
         try (Logged log = new Logged(); Measuring measuring = new Measuring(dir, List.of("radio=follow:" + script),
-                "radio:time-limit=0.2S")) {
+                "radio:time-limit=0.2s")) {
             log.await("has been silent for its time-limit of 200 ms and is ended");
             log.await("is started again in 1 s");
             Eventually.until("it is started again", () -> measuring.taken().size() == 2);

@@ -18,7 +18,7 @@ class SensorOptionTest {
     void anOptionIsOfOneSensorOrOfAll() {
         assertEquals(new SensorOption("attic", OptionKey.TEMPERATURE_OFFSET, "-0.70"), parse("attic:temperature-offset=-0.70"));
         assertEquals(new SensorOption("", OptionKey.HUMIDITY_UNIT, "percent"), parse("humidity-unit=percent"));
-        assertEquals(new SensorOption("a.b", OptionKey.TIME_LIMIT, "PT2S"), parse("a.b:time-limit=2S"));
+        assertEquals(new SensorOption("a.b", OptionKey.TIME_LIMIT, "PT2S"), parse("a.b:time-limit=2s"));
         assertEquals(new SensorOption("x", OptionKey.PRESSURE_RANGE, "0..5000"), parse("x:pressure-range=0..5000"));
     }
 
@@ -44,14 +44,14 @@ class SensorOptionTest {
         assertEquals("humidity-unit 'per-mille' must be one of auto, percent, milli-percent", mistake("a:humidity-unit=per-mille"));
         assertEquals("pressure-range '300' must be MIN..MAX such as -40..85", mistake("a:pressure-range=300"));
         assertEquals("pressure-range '2..1' must have the smaller number first", mistake("a:pressure-range=2..1"));
-        assertEquals("time-limit '0S' must be at least 1ms", mistake("a:time-limit=0S"));
-        assertEquals("sensor id 'a b' must be 1-64 of A-Z a-z 0-9 . _ -, starting with a letter or digit", mistake("a b:time-limit=1S"));
+        assertEquals("time-limit '0s' must be at least 1ms", mistake("a:time-limit=0s"));
+        assertEquals("sensor id 'a b' must be 1-64 of A-Z a-z 0-9 . _ -, starting with a letter or digit", mistake("a b:time-limit=1s"));
     }
 
     @Test
     void whatIsRecordedOfALineCanBeSaid() {
         SensorOptions options = new SensorOptions(List.of(parse("map=BME280.Temperature:temperature_c"), parse("own:map=a:b:co2_ppm"),
-                parse("only=temperature, co2_ppm"), parse("drop=rssi"), parse("radio-1:drop=snr,noise"), parse("dedup=5S"), parse("radio-1:time-zone=Europe/Berlin")));
+                parse("only=temperature, co2_ppm"), parse("drop=rssi"), parse("radio-1:drop=snr,noise"), parse("dedup=5s"), parse("radio-1:time-zone=Europe/Berlin")));
         assertEquals(new FieldRules(Map.of("bme280_temperature", "temperature_c", "a_b", "co2_ppm"), Set.of("temperature_c", "co2_ppm"),
                 Set.of("rssi", "snr", "noise"), Duration.ofSeconds(5), ZoneId.of("Europe/Berlin")), options.fieldRules("radio-1", "own"));
         assertEquals(Set.of("rssi"), options.fieldRules("radio-2", "own").dropped());
@@ -68,12 +68,12 @@ class SensorOptionTest {
         assertEquals("only '' must be comma-separated quantity names " + name, mistake("only="));
         assertEquals("drop 'a,,b' must be comma-separated quantity names " + name, mistake("drop=a,,b"));
         assertEquals("drop 'timestamp' must be comma-separated quantity names " + name, mistake("drop=timestamp"));
-        assertEquals("dedup '0S' must be at least 1ms", mistake("dedup=0S"));
+        assertEquals("dedup '0s' must be at least 1ms", mistake("dedup=0s"));
         assertEquals("time-zone 'Berlin' must be a time zone such as Europe/Berlin, UTC or +01:00", mistake("time-zone=Berlin"));
     }
 
     private static SensorOption parse(String text) {
-        return SensorOption.parse(text, t -> Duration.parse("PT" + t));
+        return SensorOption.parse(text);
     }
 
     private static String mistake(String text) {

@@ -3,7 +3,6 @@ package sensornet.sensor.text;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,7 +33,7 @@ record Fed(List<String> readings, List<String> said) {
     }
 
     static SensorOptions options(String... options) {
-        return new SensorOptions(Stream.of(options).map(o -> SensorOption.parse(o, text -> Duration.parse("PT" + text))).toList());
+        return new SensorOptions(Stream.of(options).map(o -> SensorOption.parse(o)).toList());
     }
 
     boolean says(String part) {

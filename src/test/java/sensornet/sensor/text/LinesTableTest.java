@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -54,7 +53,7 @@ class LinesTableTest {
         StringBuilder input = new StringBuilder();
         for (String line : kind.subList(1, kind.size())) {
             if (line.startsWith("-- ")) {
-                options.add(SensorOption.parse(line.substring(3), Duration::parse));
+                options.add(SensorOption.parse(line.substring(3)));
             } else {
                 input.append(line).append('\n');
             }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -270,14 +269,14 @@ class QuantitiesTest {
     void aBurstIsRecordedOnce() throws Exception {
         String burst = "a,2026-03-01T06:00:0%d.000Z,%d,,\n";
         assertEquals(List.of("0|1", "1|2", "2|1", "7|1"), taken(burst.formatted(0, 1) + burst.formatted(0, 1) + burst.formatted(1, 2)
-                + burst.formatted(2, 1) + burst.formatted(3, 1) + burst.formatted(6, 1) + burst.formatted(7, 1), "dedup=5S").stream()
+                + burst.formatted(2, 1) + burst.formatted(3, 1) + burst.formatted(6, 1) + burst.formatted(7, 1), "dedup=5s").stream()
                 .map(row -> row.replaceAll(".*:0(\\d)\\.000Z\\|(\\d).*", "$1|$2").replaceFirst("^a\\|(\\d)\\|\\|$", "0|$1")).toList());
     }
 
     @Test
     void twoKindsOfMessageInTurnAreRecordedOnceEach() throws Exception {
         String both = "{\"sensor_id\":\"a\",\"wind\":1}\n{\"sensor_id\":\"a\",\"temperature\":1}\n";
-        assertEquals(List.of("a||||wind=1", "a|1||"), taken(both + both, "dedup=5S"));
+        assertEquals(List.of("a||||wind=1", "a|1||"), taken(both + both, "dedup=5s"));
     }
 
     @Test
@@ -427,7 +426,7 @@ class QuantitiesTest {
         log.clear();
         List<SensorOption> all = new ArrayList<>();
         for (String option : options) {
-            all.add(SensorOption.parse(option, text -> Duration.parse("PT" + text)));
+            all.add(SensorOption.parse(option));
         }
         List<String> rows = new ArrayList<>();
         LinePump pump = new LinePump("x", new ByteArrayInputStream(stream.getBytes(StandardCharsets.UTF_8)),

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -282,7 +281,7 @@ class SpellingsTest {
     /** {@code id|temperature|humidity|pressure|name=value...} of the last line, with the time if that is not the clock's; "" if it is no reading. */
     private String taken(String lines, String... options) {
         log.clear();
-        SensorOptions all = new SensorOptions(List.of(options).stream().map(option -> SensorOption.parse(option, Duration::parse)).toList());
+        SensorOptions all = new SensorOptions(List.of(options).stream().map(option -> SensorOption.parse(option)).toList());
         StdinParser parser = new StdinParser("own", true, all, Measuring.CLOCK, new Remarks(log::add, log::add));
         Reading last = null;
         for (String line : lines.split("\n")) {

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.model.Run;
 import sensornet.sensor.Logged;
+import sensornet.sensor.SensorOwner;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.Sensors;
 import sensornet.sensor.TakenReadings;
@@ -195,7 +196,7 @@ class StdinSourceTest {
         try (PipedOutputStream out = new PipedOutputStream(in);
                 Sensors sensors = Sensors.start(SensorSpec.parseAll(List.of("stdin"), "p"), java.time.Duration.ZERO,
                         (b, n) -> puts.add(new String(b, StandardCharsets.US_ASCII)),
-                        new Sensors.World(in, Clock.systemUTC(), null, Sysfs.ROOT))) {
+                        new Sensors.World(in, Clock.systemUTC(), null, Sysfs.ROOT), SensorOwner.none())) {
             out.write(bytes("s1," + TIME + ",1,,\ns1," + TIME + ",2,,\ns1,"));
             out.flush();
             assertEquals("DATA|s1|" + TIME + "|1||;DATA|s1|" + TIME + "|2||", puts.poll(10, TimeUnit.SECONDS));
