@@ -47,12 +47,12 @@ final class ListenerRig implements AutoCloseable {
         queue = new UploadQueue(new Submitter(record, limit, new KnownReadings(record)), new LatestTimes(record, tail(record)),
                 new RecalibratedRepeats(new KnownReadings(record), List.of()), null, () -> { });
         settings = settings(token, options);
-        parser = new UploadParser(settings, CLOCK, FormerIds.NONE);
+        parser = new UploadParser(settings, CLOCK, FormerIds.NONE, count -> { });
         serve(DeviceServer.Bounds.DEFAULT, Duration.ofSeconds(30));
     }
 
     static ListenSettings settings(String token, String... options) {
-        return new ListenSettings("own", 0, new SensorOptions(Arrays.stream(options).map(each -> SensorOption.parse(each))
+        return new ListenSettings("own", 0, new SensorOptions(Arrays.stream(options).map(SensorOption::parse)
                 .toList()), token == null ? null : new DeviceToken(List.of(token)));
     }
 

@@ -119,7 +119,7 @@ class GateTest {
     }
 
     private Gate gate(Ranges ranges, String... options) {
-        List<SensorOption> all = Arrays.stream(options).map(o -> SensorOption.parse(o)).toList();
+        List<SensorOption> all = Arrays.stream(options).map(SensorOption::parse).toList();
         return new Gate("attic", "attic", () -> ranges, new SensorOptions(all), spells);
     }
 

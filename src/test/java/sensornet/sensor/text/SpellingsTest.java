@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.sensor.Measuring;
+import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SensorOption;
 import sensornet.sensor.source.SensorOptions;
@@ -281,8 +282,8 @@ class SpellingsTest {
     /** {@code id|temperature|humidity|pressure|name=value...} of the last line, with the time if that is not the clock's; "" if it is no reading. */
     private String taken(String lines, String... options) {
         log.clear();
-        SensorOptions all = new SensorOptions(List.of(options).stream().map(option -> SensorOption.parse(option)).toList());
-        StdinParser parser = new StdinParser("own", true, all, Measuring.CLOCK, new Remarks(log::add, log::add));
+        SensorOptions all = new SensorOptions(List.of(options).stream().map(SensorOption::parse).toList());
+        StdinParser parser = new StdinParser("own", true, all, Measuring.CLOCK, new Remarks(log::add, log::add), FormerIds.NONE);
         Reading last = null;
         for (String line : lines.split("\n")) {
             last = parser.reading(line);
