@@ -2,6 +2,7 @@ package sensornet;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -11,7 +12,6 @@ import sensornet.alarm.OwnHost;
 import sensornet.alarm.Rule;
 import sensornet.base.Counters;
 import sensornet.catalog.LiveCatalog;
-import sensornet.client.HttpText;
 import sensornet.export.table.RecordView;
 import sensornet.feed.JournalViews;
 import sensornet.feed.RecordFeed;
@@ -38,10 +38,8 @@ import sensornet.shared.SharingReport;
 import sensornet.shared.threads.PeerSharing;
 import sensornet.status.DiskSpace;
 import sensornet.status.ReadingLines;
-import sensornet.status.StatusSource;
 import sensornet.store.DataDirectory;
 import sensornet.store.StoreThread;
-import sensornet.store.TimedDisk;
 import sensornet.summary.Summaries;
 
 /** Assembles the services built on the replicated log and the logbook: history queries, current values, names, alarms and imports. */
@@ -73,15 +71,15 @@ final class PeerServices implements AutoCloseable {
         this.config = config;
         this.logbook = logbook;
         group = protocol.group();
-        space = new DiskSpace(config.peerDir(), this::heldForForecast, config.keepFor());
-        OwnHost host = new OwnHost(config.keepData(), () -> space.room() == null ? null : space.room().warning());
+        space = new DiskSpace(config.peerDir(), this::heldForForecast, config.storage().keepFor());
+        OwnHost host = new OwnHost(config.storage().keepData(), () -> space.room() == null ? null : space.room().warning());
         delivered = store::deliveredUpTo;
         UndoneRows undone = new UndoneRows(logbook, config.peerDir(), JournalViews.of(group, group.journal()));
         logbook.addListener(undone);
         history = new SensorHistory(config.peerDir(), undone::of);
         feed = new RecordFeed(config.peerDir(), JournalViews.of(group, group.journal()), delivered, new CsvReadings(history));
         store.onDelivered(feed::wake);
-        limit = new SensorLimit(config.peerDir(), config.maxSensors(), caughtUp());
+        limit = new SensorLimit(config.peerDir(), config.sensing().maxSensors(), caughtUp());
         // The catalog must subscribe to the logbook before the alarms do, because their listener queries the catalog.
         catalog = LiveCatalog.following(logbook, limit::stopRecording, this::stints);
         imports = new PeerImports(protocol, delivered, limit, feed, logbook, catalog, undone);
@@ -94,9 +92,9 @@ final class PeerServices implements AutoCloseable {
         summaries = new Summaries(logbook, this::reportSource, health::findings, alarms.notifier());
         feed.add(sharing);
         feed.add(alarms.follower());
-        shownRows = new ReadingLines(feed, group.journal().last());
+        shownRows = new ReadingLines(feed, group.journal().last(), config.log().showsReadings());
         group.setRetired(id -> AlarmRecords.isRetired(logbook, id));
-        if (config.keepData() && !Interfaces.isThisMachineOnly(config.bind())) {
+        if (config.storage().keepData() && !Interfaces.isThisMachineOnly(config.network().bind())) {
             KnownHosts known = new KnownHosts(config.peerDir().resolve(DataDirectory.KNOWN_HOSTS), group, logbook);
             known.update();
             logbook.addListener(known);
@@ -144,7 +142,7 @@ final class PeerServices implements AutoCloseable {
     }
 
     void start(PeerLogbook logbookFile) {
-        if (config.httpPort() >= 0) {
+        if (config.dashboard().isOn()) {
             history.start(feed);
         }
         summaries.start();
@@ -154,13 +152,13 @@ final class PeerServices implements AutoCloseable {
     }
 
     /** Registers all HTTP routes. Called again when the dashboard moves to another address. */
-    void serve(HttpFront http, StatusSource status, TimedDisk disk, String version) {
-        PeerPages.Sources sources = new PeerPages.Sources(config.peerDir(), history, feed, currentValues, alarms, catalog);
-        PeerPages.serve(http, status, sources, disk, config.broadcastPort(), version, new HttpText(config.tls()));
-        PeerPages.serveLogbook(http, sources, logbook, catalog, imports.desk(), summaries, health::findings,
-                new ExportRoutes(config.group(), config.peerDir(), history, logbook, catalog, delivered, this::held, alarms::isCurrent));
-        PeerPages.servePeopleAndLinks(http, sources, logbook, config.notifySettings(), alarms.notifier(), status, config.tls());
-        PeerPages.serveProbes(http, sources, logbook, catalog, status, health::isMonitored);
+    void serve(HttpFront http, PeerPages.Host host) {
+        Path directory = config.peerDir();
+        ExportRoutes exports = new ExportRoutes(config.group(), directory, history, logbook, catalog, delivered, this::held,
+                alarms::isCurrent);
+        PeerPages.serve(http, host,
+                new PeerPages.Sources(directory, history, feed, currentValues, logbook, catalog, imports.desk(), exports),
+                new PeerPages.Monitoring(alarms, health::isMonitored, config.notifySettings(), alarms.notifier(), summaries));
     }
 
     void listen(Listeners listeners, Counters counters) {
