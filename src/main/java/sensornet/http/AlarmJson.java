@@ -159,7 +159,7 @@ final class AlarmJson {
 
     private static void channel(JsonWriter json, ChannelHealth channel) {
         json.beginObject().member("name", channel.name()).member("kind", channel.kind()).member("after_seconds", channel.afterMs() / 1000.0)
-                .member("waiting", channel.waiting()).member("problem", orNull(channel.problem())).member("broken", channel.broken())
+                .member("waiting", channel.waiting()).member("problem", orNull(channel.problem().text())).member("broken", channel.broken())
                 .member("dark_seconds", channel.darkMs() / 1000.0).member("buttons", channel.hasButtons())
                 .member("person", orNull(channel.person())).name("hosts").beginArray();
         channel.hosts().forEach(json::value);
@@ -218,7 +218,8 @@ final class AlarmJson {
         JsonWriter json = new JsonWriter().beginObject().name("receipts").beginArray();
         receipts.forEach(receipt -> json.beginObject().member("channel", receipt.channel())
                 .member("status", receipt.status().name().toLowerCase(Locale.ROOT)).member("host", orNull(receipt.host()))
-                .member("problem", orNull(receipt.problem())).endObject());
+                .member("problem", orNull(receipt.problem().text()))
+                .member("reason", receipt.problem().isEmpty() ? null : receipt.problem().reason().word()).endObject());
         return json.endArray().endObject().toString();
     }
 

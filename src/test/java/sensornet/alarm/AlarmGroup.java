@@ -19,6 +19,7 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.Delivery;
+import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 
 /** Hosts a, b and c with one webhook, on virtual time that begins at 03:00 UTC. The first host of a view is its watcher. */
@@ -214,7 +215,7 @@ final class AlarmGroup {
     private void answer(String host, Delivery.Send send) {
         if (offline.contains(host) || unreachable.contains(send.channel().id())
                 || (failsChecks && send.errand() instanceof Errand.Prove)) {
-            member(host).finished(send, SendResult.failed("the server cannot be reached"));
+            member(host).finished(send, SendResult.failed(SendProblem.UNREACHABLE));
             return;
         }
         received.addAll(send.notices());

@@ -15,12 +15,13 @@ import sensornet.client.AlarmStatus;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
 import sensornet.notify.ChannelHealth;
+import sensornet.notify.delivery.SendProblem;
 
 class ChannelFindingsTest {
     @ParameterizedTest
     @CsvSource({"ping,0,true,[TROUBLE no_channel]", "ping,0,false,[ADVICE no_channel]", "ntfy,0,true,[ADVICE no_dark]", "ntfy,1,true,[]"})
     void findingIsRaisedIfNoChannelSendsAlarmsOrNoChannelDetectsPowerFailures(String kind, long darkMs, boolean hasRules, String expected) {
-        ChannelHealth channel = new ChannelHealth("c", kind, 0, List.of("a", "b"), 0, "", false, darkMs);
+        ChannelHealth channel = health("c", kind, 0, List.of("a", "b"), "", darkMs, Map.of());
         assertEquals(expected, ChannelFindings.of(List.of(channel), hasRules).stream().map(each -> each.severity() + " " + each.kind())
                 .toList().toString());
     }
@@ -43,8 +44,9 @@ class ChannelFindingsTest {
         "Ben,Ben,a,listening for buttons: HTTP 500,buttons such as Acknowledge may not work for Ben"})
     void findingTextStatesTheConsequenceAndTheRemedyNamesTheChannel(String id, String person, String host, String problem,
             String expected) {
-        Finding finding = new ChannelHealth(id, "ntfy", 0, Stream.ofNullable(host).toList(), 0, Objects.toString(problem, ""), false, 0,
-                Map.of(), false, true, Objects.toString(person, "")).finding().orElseThrow();
+        Finding finding = new ChannelHealth(id, "ntfy", 0, Stream.ofNullable(host).toList(), 0,
+                SendProblem.parse(Objects.toString(problem, "")), false, 0, Map.of(), false, true, Objects.toString(person, ""))
+                .finding().orElseThrow();
         assertEquals(expected, finding.text());
         assertTrue(finding.remedy().contains("channel " + id), finding.remedy());
     }
@@ -54,15 +56,20 @@ class ChannelFindingsTest {
         "ntfy,a b,1,'',[channel_on_one_host]", "ntfy,a b,0,no credit,[channel_failing]"})
     void smsOnOneHostIsNotFlaggedIfAnotherImmediateChannelIsOnTwoHosts(String kind, String hosts, long afterMs, String problem,
             String expected) {
-        List<ChannelHealth> channels = List.of(new ChannelHealth("sms", "text", 0, List.of("a"), 0, problem, false),
-                new ChannelHealth("other", kind, afterMs, List.of(hosts.split(" ")), 0, "", false));
+        List<ChannelHealth> channels = List.of(health("sms", "text", 0, List.of("a"), problem, 0, Map.of()),
+                health("other", kind, afterMs, List.of(hosts.split(" ")), "", 0, Map.of()));
         assertEquals(expected, ChannelFindings.of(channels, true).stream().filter(each -> each.subject().equals("sms"))
                 .map(Finding::kind).toList().toString());
     }
 
+    private static ChannelHealth health(String name, String kind, long afterMs, List<String> hosts, String problem, long darkMs,
+            Map<String, SendProblem> faults) {
+        return new ChannelHealth(name, kind, afterMs, hosts, 0, SendProblem.parse(problem), false, darkMs, faults, false, false, "");
+    }
+
     private static ChannelHealth channel(String kind, String... cutOffHosts) {
-        String fault = "the server cannot be reached";
-        return new ChannelHealth(kind + "-540bcb", kind, 0, List.of("a", "b"), 0, cutOffHosts.length == 0 ? "" : fault, false, 1,
+        SendProblem fault = SendProblem.UNREACHABLE;
+        return health(kind + "-540bcb", kind, 0, List.of("a", "b"), cutOffHosts.length == 0 ? "" : fault.text(), 1,
                 Stream.of(cutOffHosts).collect(Collectors.toMap(host -> host, host -> fault)));
     }
 
@@ -88,8 +95,8 @@ class ChannelFindingsTest {
 
     @Test
     void findingThatSuggestsAnAlarmTestIncludesTheCommandInItsJson() {
-        ChannelHealth refused = new ChannelHealth("c", "ntfy", 0, List.of("a"), 0, "HTTP 500", false, 1, Map.of("a", "HTTP 500"));
-        ChannelHealth refusedOnOne = new ChannelHealth("c", "ntfy", 0, List.of("a", "b"), 0, "", false, 1, Map.of("a", "HTTP 500"));
+        ChannelHealth refused = health("c", "ntfy", 0, List.of("a"), "HTTP 500", 1, Map.of("a", SendProblem.of("HTTP 500")));
+        ChannelHealth refusedOnOne = health("c", "ntfy", 0, List.of("a", "b"), "", 1, Map.of("a", SendProblem.of("HTTP 500")));
         for (ChannelHealth each : List.of(channel("ping", "a"), channel("ntfy", "a"), channel("ntfy", "a", "b"), refused, refusedOnOne)) {
             Finding finding = ChannelFindings.of(List.of(each), true).get(0);
             assertTrue(finding.remedy().contains("with peer alarm test"), finding.remedy());

@@ -17,6 +17,7 @@ import sensornet.base.Threads;
 import sensornet.cli.Durations;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.MemoryLogbooks;
+import sensornet.notify.delivery.SendProblem;
 
 /** The threads, with real sockets. */
 class NotifierTest {
@@ -35,7 +36,7 @@ class NotifierTest {
                 logbooks.view("a", "b");
                 await(() -> a.channels().stream().anyMatch(channel -> channel.hosts().size() == 2));
                 logbooks.host("b").append("", raised("f").edit());
-                await(() -> b.receipts(raised("f").key()).contains(new Receipt("ops", Receipt.Status.SENT, "b", "")));
+                await(() -> b.receipts(raised("f").key()).contains(new Receipt("ops", Receipt.Status.SENT, "b", SendProblem.NONE)));
                 assertEquals(List.of(1, 1), List.of(broken.requests().size(), good.requests().size()));
                 assertEquals(Receipt.Status.WAITING, b.receipts(raised("f").key()).get(0).status());
                 await(() -> ping.requests().size() >= 2);

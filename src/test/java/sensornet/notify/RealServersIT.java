@@ -40,6 +40,7 @@ import sensornet.internal.message.Memo;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.json.JsonReader;
 import sensornet.notify.channel.Sender;
+import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 import sensornet.process.Await;
 
@@ -78,7 +79,7 @@ class RealServersIT {
         assertNull(got.get(1).get("attachment"));
         SendResult limited = IntStream.range(0, 10).mapToObj(i -> sender(url).send(ONE, "")).filter(r -> !r.isSent()).findFirst()
                 .orElseThrow();
-        assertTrue(limited.problem().startsWith("HTTP 429, limit reached") && limited.retryAfterMs() > 0, limited.toString());
+        assertTrue(limited.problem().text().startsWith("HTTP 429, limit reached") && limited.retryAfterMs() > 0, limited.toString());
     }
 
     private static SendResult prove(Sender sender) {
@@ -91,7 +92,7 @@ class RealServersIT {
                 + directory.resolve("users.db"))) {
             ntfy.administer("user", "add", "anna");
             Sender phone = sender("ntfy://anna:pw@" + ntfy.address() + "/lab?reply=yes");
-            assertEquals(SendResult.refused("HTTP 403, forbidden"), prove(phone));
+            assertEquals(SendResult.refused(SendProblem.parse("HTTP 403, forbidden")), prove(phone));
             ntfy.administer("access", "anna", "lab", "write");
             assertEquals(SendResult.refused("HTTP 401, unauthorized"), prove(sender("ntfy://anna:typo@" + ntfy.address() + "/lab")));
             assertTrue(prove(phone).isSent());
@@ -125,7 +126,7 @@ class RealServersIT {
             assertEquals(1, ntfy.titled(TEXT).size());
             SendResult limited = IntStream.range(0, 5).mapToObj(i -> phone.send(ONE, "")).filter(r -> !r.isSent()).findFirst()
                     .orElseThrow();
-            assertTrue(limited.problem().contains("daily") && limited.retryAfterMs() >= 1_800_000, limited.toString());
+            assertTrue(limited.problem().text().contains("daily") && limited.retryAfterMs() >= 1_800_000, limited.toString());
         }
     }
 
@@ -276,11 +277,12 @@ class RealServersIT {
                     mode.equals("ssl") ? "--smtp-require-tls" : "--smtp-require-starttls");
             String rest = "@" + smtp + "?from=anna@example.org&mode=" + mode;
             SendResult untrusted = sender("mailtos://anna:p%2Fw" + rest).send(ONE, "");
-            assertTrue(untrusted.problem().contains("not trusted"), untrusted.toString());
+            assertTrue(untrusted.problem().text().contains("not trusted"), untrusted.toString());
             SSLContext.setDefault(trusting);
             try {
-                assertEquals(SendResult.refused("SMTP 535, the server refuses the user or the password: 5.7.8 Authentication credentials"
-                        + " invalid"), sender("mailtos://anna:wrong" + rest).send(ONE, ""));
+                assertEquals(SendResult.refused(SendProblem.of(SendProblem.Reason.LOGIN_REFUSED,
+                        "SMTP 535, the server refuses the user or the password: 5.7.8 Authentication credentials"
+                        + " invalid")), sender("mailtos://anna:wrong" + rest).send(ONE, ""));
                 assertFalse(sender("mailtos://anna:p%2Fw" + rest.replace("127.0.0.1", "localhost")).send(ONE, "").isSent(), "another name");
                 assertEquals(SendResult.SENT, sender("mailtos://anna:p%2Fw" + rest).send(ONE, ""));
                 assertEquals(SendResult.SENT, prove(sender("mailtos://anna:p%2Fw" + rest)));

@@ -17,6 +17,7 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.Delivery;
+import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 import sensornet.sim.AlarmHosts.Host;
 import sensornet.sim.LabWorld.Fact;
@@ -203,7 +204,7 @@ final class Lab {
 
     private void send(Host host, Delivery.Send send) {
         if (is(host.name, Fact.OFFLINE)) {
-            requests.add(new Request(host, send, now() + TIMEOUT_MS, SendResult.failed("the server cannot be reached")));
+            requests.add(new Request(host, send, now() + TIMEOUT_MS, SendResult.failed(SendProblem.UNREACHABLE)));
             send.notices().forEach(notice -> note(host.name + " fails to send " + notice.key() + " to " + send.channel().id()));
             return;
         }

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -219,7 +220,7 @@ public final class AlarmCommand implements Subcommand {
                 .map(receipt -> receipt.get("channel")).collect(Collectors.toSet());
         if (receipts.isEmpty() || receipts.stream().anyMatch(receipt -> !reached.contains(receipt.get("channel")))) {
             boolean isBusy = receipts.stream()
-                    .anyMatch(receipt -> SendProblem.parse(String.valueOf(receipt.get("problem"))).httpStatus() == 429);
+                    .anyMatch(receipt -> SendProblem.read(name -> Objects.toString(receipt.get(name), "")).isRateLimited());
             String remedy = isBusy ? "a server has received too many requests, so try again in five minutes"
                     : "check the --notify option of each failed channel on its hosts";
             throw new IOException("the test message did not reach every channel: " + remedy);

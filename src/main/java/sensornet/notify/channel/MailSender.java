@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import sensornet.alarm.Notice;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.SummaryHooks;
 import sensornet.notify.delivery.ChannelSpec.Kind;
-import sensornet.notify.delivery.SendProblem;
+import sensornet.notify.delivery.SendProblem.Reason;
 import sensornet.notify.delivery.SendResult;
 
 /** Sends email to one recipient. The mail library is hidden behind {@link SmtpCall}, so it is not loaded until it is needed. */
@@ -19,6 +20,8 @@ final class MailSender extends ReadableSender {
     private static final int TRIES_IF_DEFERRED = 30;
     /** How many times an attachment is tried after other failures. Some servers simply disconnect if an email is too large. */
     private static final int TRIES = 3;
+    private static final Set<Reason> DEFERRALS = Set.of(Reason.DEFERRED, Reason.LOGIN_DEFERRED);
+    private static final Set<Reason> LOGIN_FAILURES = Set.of(Reason.LOGIN_REFUSED, Reason.LOGIN_DEFERRED);
 
     final MailAccount account;
     private final MailLogin login;
@@ -81,7 +84,7 @@ final class MailSender extends ReadableSender {
         ReadableMessage message = new ReadableMessage(tell.memo(), Map::of);
         SendResult result = context.attachment(tell.memo()).map(file -> mail(message, context.link(), "", file))
                 .filter(whole -> whole.isSent() || (whole.verdict() == SendResult.Verdict.FAILED
-                        && failures.incrementAndGet() < (SmtpCall.isDeferred(whole) ? TRIES_IF_DEFERRED : TRIES)))
+                        && failures.incrementAndGet() < (DEFERRALS.contains(whole.problem().reason()) ? TRIES_IF_DEFERRED : TRIES)))
                 .orElseGet(() -> mail(message, context.link(), "\nThe report could not be attached: get it with peer report.\n", null));
         if (result.isSent()) {
             failures.set(0);
@@ -92,7 +95,7 @@ final class MailSender extends ReadableSender {
     private SendResult mail(ReadableMessage message, String link, String note, SummaryHooks.Attachment file) {
         // Use the shared login check first, so that a wrong password does not cause one failed login for each recipient.
         SendResult check = login.receivers.size() > 1 && !account.password.isEmpty() ? checkConnection() : SendResult.SENT;
-        if (SendProblem.parse(check.problem()).detail().startsWith(SmtpCall.LOGIN_REFUSED)) {
+        if (LOGIN_FAILURES.contains(check.problem().reason())) {
             return check;
         }
         String text = message.text(MAX_BYTES) + "\n" + note + (link.isEmpty() ? "" : "\n" + link + "\n");

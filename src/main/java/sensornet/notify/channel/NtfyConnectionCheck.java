@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.notify.delivery.ChannelSpec;
+import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 
 /** Checks, without publishing a message, that this host may write to an ntfy topic, and that buttons and {@code dark=} can work. */
@@ -44,7 +45,7 @@ final class NtfyConnectionCheck {
             }
             return SendResult.SENT;
         });
-        return refusesButtons ? new SendResult(SendResult.Verdict.SENT, "", RECHECK_MS) : result;
+        return refusesButtons ? new SendResult(SendResult.Verdict.SENT, SendProblem.NONE, RECHECK_MS) : result;
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import sensornet.base.HttpResponseStream;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.Errand;
+import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 
 /** Streams button taps from the ntfy reply topic: first the cached taps, then new ones as they arrive. Each line is a JSON object. */
@@ -38,7 +39,7 @@ final class NtfyReplies {
     static SendResult listen(NtfyEndpoint topic, Errand.Context context) {
         WebCall call = topic.call(URI.create(topic.replies() + "/json?since=all"), null);
         NtfyReplies replies = null;
-        String problem = "the server ends the stream at once, or is not ntfy";
+        SendProblem problem = SendProblem.of("the server ends the stream at once, or is not ntfy");
         try (WebConnection connection = call.connect()) {
             context.closeOnAbort(connection);
             HttpResponseStream response = connection.exchange("GET", call.headers, null);

@@ -17,6 +17,7 @@ import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.notify.delivery.ChannelSpec.Kind;
+import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 import sensornet.notify.delivery.SendResult.Verdict;
 
@@ -208,7 +209,7 @@ final class PushoverSender extends ReadableSender {
         if (reply.status() == 200 && YES.equals(status)) {
             return accepted.apply(json);
         }
-        String problem = reply.problem(detail(json, reply.status()));
+        SendProblem problem = reply.problem(detail(json, reply.status()));
         boolean invalid = reply.status() / 100 == 4 || (reply.status() == 200 && status != null);
         return invalid ? SendResult.forbidden(problem) : SendResult.failed(problem, reply.retryAfterMs());
     }

@@ -30,17 +30,19 @@ import sensornet.base.Fuse;
 import sensornet.internal.message.SummaryHooks;
 import sensornet.notify.channel.MailAccount.Security;
 import sensornet.notify.delivery.SendProblem;
+import sensornet.notify.delivery.SendProblem.Reason;
 import sensornet.notify.delivery.SendResult;
 
 /** One SMTP session, which sends an email or checks the connection. Its total time and the size of the replies are limited. */
 final class SmtpCall {
-    static final String LOGIN_REFUSED = ", the server refuses the user or the password: ";
     private static final int LIMIT_MS = 30_000;
     private static final int ATTACHMENT_MS = 120_000;
     /** The timeout of a connection check. It is shorter than the time for which {@code alarm test} waits. */
     private static final int CHECK_MS = 20_000;
     private static final int CONNECT_MS = 10_000;
     private static final int MAX_REPLY_BYTES = 256 * 1024;
+    /** This reply code does not count as a deferral, because a smaller email may fit. */
+    private static final int OUT_OF_STORAGE = 452;
 
     private final MailAccount account;
     private final SummaryHooks.Attachment file;
@@ -94,7 +96,7 @@ final class SmtpCall {
                 transport.connect(account.host, account.port, login ? account.login : null, login ? account.password : null);
                 dialogue.run(session, transport);
             } catch (MessagingException e) {
-                return fuse.isBurnt() ? SendResult.failed(Problems.TIMEOUT) : resultOf(e, transport.getLastReturnCode(), to);
+                return fuse.isBurnt() ? SendResult.failed(SendProblem.TIMEOUT) : resultOf(e, transport.getLastReturnCode(), to);
             }
             quit(transport);
             return SendResult.SENT;
@@ -157,24 +159,20 @@ final class SmtpCall {
         return mail;
     }
 
-    /** Returns whether the server asked for a later retry (4xx). Code 452, out of storage, is excluded: a smaller email may fit. */
-    static boolean isDeferred(SendResult result) {
-        int status = SendProblem.parse(result.problem()).smtpStatus();
-        return status / 100 == 4 && status != 452;
-    }
-
     /** Converts the exception to a result. In SMTP, 4xx is a temporary failure and 5xx is a permanent one. */
     private SendResult resultOf(MessagingException failure, int lastCode, String to) {
         Exception cause = failure.getNextException() instanceof SMTPAddressFailedException address ? address : failure;
         int code = replyCode(cause, lastCode);
         if (failure instanceof AuthenticationFailedException && code > 0) {
-            String problem = "SMTP " + code + LOGIN_REFUSED + reason(failure);
-            return code / 100 == 4 ? SendResult.failed(problem) : SendResult.refused(problem);
+            String problem = "SMTP " + code + ", the server refuses the user or the password: " + reason(failure);
+            return code / 100 == 4 ? SendResult.failed(SendProblem.of(Reason.LOGIN_DEFERRED, problem))
+                    : SendResult.refused(SendProblem.of(Reason.LOGIN_REFUSED, problem));
         }
         if (code >= 400) {
             boolean quotable = cause instanceof SMTPAddressFailedException || cause instanceof SMTPSendFailedException;
             String problem = "SMTP " + (quotable ? Problems.quote(cause.getMessage(), account.password, to, account.from) : code);
-            return code >= 500 ? SendResult.refused(problem) : SendResult.failed(problem);
+            Reason reason = code == OUT_OF_STORAGE ? Reason.OTHER : Reason.DEFERRED;
+            return code >= 500 ? SendResult.refused(problem) : SendResult.failed(SendProblem.of(reason, problem));
         }
         if (String.valueOf(failure.getMessage()).startsWith("STARTTLS is required")) {
             return SendResult.refused("the server offers no STARTTLS: check the port and mode=");

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import sensornet.base.HttpResponseStream;
 import sensornet.json.JsonReader;
+import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 
 /** One HTTP request with a deadline and a reply size limit. It follows no redirects, which could leak a secret to another host. */
@@ -58,7 +59,7 @@ final class WebCall {
             if (status / 100 == 2) {
                 return SendResult.SENT;
             }
-            String problem = problem(status / 100 == 3 ? "a redirect; give the final URL" : detail);
+            SendProblem problem = problem(status / 100 == 3 ? "a redirect; give the final URL" : detail);
             boolean isTemporary = status >= 500 || TRY_LATER.contains(status) || retryAfterMs > 0;
             return isTemporary ? SendResult.failed(problem, retryAfterMs) : SendResult.refused(problem);
         }
@@ -71,8 +72,8 @@ final class WebCall {
             return status == 405 || status == 429 || status == 501;
         }
 
-        String problem(String detail) {
-            return "HTTP " + status + (detail.isEmpty() ? "" : ", " + detail);
+        SendProblem problem(String detail) {
+            return SendProblem.of(SendProblem.Reason.ofHttpStatus(status), "HTTP " + status + (detail.isEmpty() ? "" : ", " + detail));
         }
     }
 

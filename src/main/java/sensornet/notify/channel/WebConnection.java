@@ -21,6 +21,8 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import sensornet.base.Fuse;
 import sensornet.base.HttpResponseStream;
+import sensornet.notify.delivery.SendProblem;
+import sensornet.notify.delivery.SendProblem.Reason;
 
 /**
  * Connects to a web server, sends one HTTP request and returns the response. The connection is direct or goes through a proxy, as
@@ -51,16 +53,22 @@ final class WebConnection implements Closeable {
     /** Connects over the first route that works. Each attempt gets {@code limitMs}, after which its connection closes automatically. */
     static WebConnection open(URI uri, Map<String, String> environment, int limitMs) throws IOException {
         List<String> problems = new ArrayList<>();
+        Reason reason = Reason.OTHER;
         for (ProxyRoutes.Route route : ProxyRoutes.to(uri, environment)) {
             long deadline = System.nanoTime() + limitMs * 1_000_000L;
             try {
                 return open(uri, route, deadline);
             } catch (IOException e) {
-                String problem = System.nanoTime() - deadline >= 0 ? Problems.TIMEOUT : Problems.of(e);
-                problems.add(nameOf(route, problems.isEmpty()) + problem);
+                SendProblem problem = System.nanoTime() - deadline >= 0 ? SendProblem.TIMEOUT : Problems.of(e);
+                String name = nameOf(route, problems.isEmpty());
+                problems.add(name + problem);
+                if (problem.isUnanswered() && reason == Reason.OTHER) {
+                    // Only a timeout on the first, direct route shows that the server itself is slow.
+                    reason = name.isEmpty() ? problem.reason() : Reason.UNREACHABLE;
+                }
             }
         }
-        throw new Problems.SafeException(String.join("; ", problems));
+        throw new Problems.SafeException(reason, String.join("; ", problems));
     }
 
     /** Returns the prefix that names the route in an error message. The direct route is named only after a proxy has failed. */

@@ -235,11 +235,11 @@ final class ChannelState {
 
     /** @param taskFailure the failure of a background task, or null. A failure to send alarms is shown in preference to it */
     ChannelHealth health(int waiting, Turn taskFailure, boolean isBeingChecked, long darkMs) {
-        Map<String, String> faults = new TreeMap<>();
+        Map<String, SendProblem> faults = new TreeMap<>();
         faults().forEach((host, fault) -> faults.put(host, fault.problem()));
         List<String> hosts = rotation.hosts.stream().map(Seen::host).sorted().toList();
         boolean isDown = isRunning() && faults.size() == hosts.size();
-        String problem = taskFailure == null ? "" : taskFailure.problem();
+        SendProblem problem = taskFailure == null ? SendProblem.NONE : taskFailure.problem();
         boolean broken = failsEverywhere(SendFault::isRefusal) || (taskFailure != null && taskFailure.holdMs() >= Turn.BROKEN_HOLD_MS);
         // If a message is waiting, show the last failed attempt without waiting for every host's fault, because a host may hang. Do the
         // same during a long pause that the service demanded, which only the turn records.
@@ -249,7 +249,8 @@ final class ChannelState {
             problem = rotation.failure().problem();
             broken |= rotation.failure().broken();
         } else if (isDown) {
-            problem = "on " + hosts.get(0) + ", " + faults.get(hosts.get(0));
+            SendProblem first = faults.get(hosts.get(0));
+            problem = SendProblem.of(first.reason(), "on " + hosts.get(0) + ", " + first);
         }
         return new ChannelHealth(spec.id(), traits.service(), spec.kind() == Kind.PING ? 0 : spec.delayMs(), hosts, waiting, problem,
                 broken, darkMs, faults, isBeingChecked, traits.hasButtons(), isPerson ? spec.name() : "");
@@ -273,9 +274,9 @@ final class ChannelState {
     Receipt receipt(Notice notice) {
         Seen<SendRecord> sender = sent.get(notice.key());
         if (sender != null) {
-            return new Receipt(spec.id(), Receipt.Status.SENT, sender.host(), "");
+            return new Receipt(spec.id(), Receipt.Status.SENT, sender.host(), SendProblem.NONE);
         }
-        Receipt receipt = new Receipt(spec.id(), Receipt.Status.FAILED, "", "no running host has this channel");
+        Receipt receipt = new Receipt(spec.id(), Receipt.Status.FAILED, "", SendProblem.of("no running host has this channel"));
         for (Seen<ChannelOffer> host : rotation.hosts) {
             Seen<SendRecord> refusal = refusal(notice, host);
             if (refusal == null) {

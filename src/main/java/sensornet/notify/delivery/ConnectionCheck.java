@@ -29,6 +29,7 @@ final class ConnectionCheck {
     private static final long MAX_REFUSED_MS = 3_600_000;
     private static final int REFUSED_GROWTH = 6;
     private static final int MAX_TESTS = 1_000;
+    private static final SendProblem UNCHECKED = SendProblem.of("has not proved its way to the channel");
 
     private final Logbook logbook;
     private final LocalChannel local;
@@ -79,12 +80,12 @@ final class ConnectionCheck {
         for (Seen<ChannelOffer> host : channel.rotation.hosts) {
             Seen<SendRecord> refusal = channel.refusal(test, host);
             Seen<DoneMark> mark = state.marks.get(key(test.alarm(), channel.spec.id(), host.host()));
-            String checked = mark == null ? "" : mark.value().value();
-            String fault = refusal == null ? checked : refusal.value().problem();
+            SendProblem checked = mark == null ? SendProblem.NONE : SendProblem.parse(mark.value().value()); // A mark has only a text.
+            SendProblem fault = refusal == null ? checked : refusal.value().problem();
             if (!fault.isEmpty() && !host.host().equals(first.host())) {
                 receipts.add(new Receipt(channel.spec.id(), Receipt.Status.FAILED, host.host(), fault));
             } else if (fault.isEmpty() && mark == null && host.value().checksConnections() && owesCheck(channel, first, host.host())) {
-                receipts.add(new Receipt(channel.spec.id(), Receipt.Status.WAITING, host.host(), "has not proved its way to the channel"));
+                receipts.add(new Receipt(channel.spec.id(), Receipt.Status.WAITING, host.host(), UNCHECKED));
             }
         }
         return receipts;
@@ -148,7 +149,7 @@ final class ConnectionCheck {
 
     private String problem(SendResult result, long offer) {
         if (!result.isSent()) {
-            return Notice.line(result.problem(), Turn.MAX_PROBLEM);
+            return result.problem().shortened().text();
         }
         return ownFault(offer).filter(known -> !known.isFoundByCheck()).map(known -> SendProblem.EARLIER + known.problem()).orElse("");
     }
@@ -183,7 +184,7 @@ final class ConnectionCheck {
                 case FORBIDDEN -> DAY_MS;
                 // Back off, since repeated logins get a host banned. But recheck a 404 soon: it may come from a proxy whose server is
                 // restarting, and the fault can stop the pings.
-                case REFUSED -> SendProblem.parse(result.problem()).httpStatus() == 404 ? MAX_RETRY_MS
+                case REFUSED -> result.problem().reason() == SendProblem.Reason.NOT_FOUND ? MAX_RETRY_MS
                         : Math.max(MAX_RETRY_MS, Math.min(MAX_REFUSED_MS, backoffMs * REFUSED_GROWTH));
                 default -> Math.max(RETRY_MS, Math.min(MAX_RETRY_MS, backoffMs * 2));
             };
@@ -206,7 +207,7 @@ final class ConnectionCheck {
         }
         // Keep the refusal of a message (as spam, say), which no check can detect. If a timeout replaced it, the next successful check
         // would clear it.
-        return !known.isRefusal() || found.problem().equals(known.problem());
+        return !known.isRefusal() || found.problem().readsLike(known.problem());
     }
 
     /**
@@ -215,7 +216,7 @@ final class ConnectionCheck {
      */
     void checkSoonAfter(SendResult result, long now) {
         boolean isFirstFailure = !result.isSent() && backoffMs == 0;
-        boolean mayAskSoon = result.verdict() != Verdict.FORBIDDEN && !result.isRateLimited() && Turn.holdMs(result) < RETRY_MS;
+        boolean mayAskSoon = result.verdict() != Verdict.FORBIDDEN && !result.problem().isRateLimited() && Turn.holdMs(result) < RETRY_MS;
         if (isFirstFailure && mayAskSoon) {
             checkBy(now + SOON_MS);
         }
@@ -245,7 +246,7 @@ final class ConnectionCheck {
                     && (test.isEmpty() || !test.equals(other.test())));
         }
         SendFault found = fault(result, offer, false, test);
-        boolean isKnown = own.filter(known -> known.problem().equals(found.problem())
+        boolean isKnown = own.filter(known -> known.problem().readsLike(found.problem())
                 && (known.isFoundByCheck() || known.test().equals(test)))
                 .isPresent();
         return isKnown ? List.of() : List.of(found.edit(self()));
@@ -258,12 +259,12 @@ final class ConnectionCheck {
     private List<Edit> clearFaults(Optional<SendFault> own, Predicate<SendFault> isOver) {
         return logbook.all(SendFault.KIND).stream().filter(event -> SendFault.of(event)
                 .filter(other -> other.channel().equals(local.spec.id())
-                        && (isOver.test(other) || (own.isPresent() && own.get().problem().equals(other.problem())))).isPresent())
+                        && (isOver.test(other) || (own.isPresent() && own.get().problem().readsLike(other.problem())))).isPresent())
                 .map(event -> Edit.remove(SendFault.KIND, event.key())).toList();
     }
 
     private SendFault fault(SendResult result, long offer, boolean isFoundByCheck, String test) {
-        return new SendFault(local.spec.id(), offer, Notice.line(result.problem(), Turn.MAX_PROBLEM), result.verdict() != Verdict.FAILED,
+        return new SendFault(local.spec.id(), offer, result.problem().shortened(), result.verdict() != Verdict.FAILED,
                 isFoundByCheck, test);
     }
 

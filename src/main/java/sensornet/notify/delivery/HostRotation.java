@@ -77,7 +77,7 @@ final class HostRotation {
     Optional<Turn> afterFailure(String self, int failures, long backoffMs, SendResult result, String target) {
         return Stream.concat(after(self).stream(), hosts.stream()).findFirst().filter(next -> !isWithAnother(self))
                 .map(next -> Turn.afterFailure(next, failures, backoffMs, self, result, target))
-                .filter(next -> !next.host().equals(self) || next.holdMs() > 0 || !next.problem().equals(failure().problem()));
+                .filter(next -> !next.host().equals(self) || next.holdMs() > 0 || !next.problem().readsLike(failure().problem()));
     }
 
     /** Returns the steady time until which the destination has asked all hosts to wait. It is in the past if there is no pause. */

@@ -38,8 +38,8 @@ final class PersonCheck {
         return hasOwnProblem || isAccessDenied || isDenial(base.lastResult().problem());
     }
 
-    private static boolean isDenial(String problem) {
-        return SendProblem.parse(problem).httpStatus() == 403;
+    private static boolean isDenial(SendProblem problem) {
+        return problem.reason() == SendProblem.Reason.DENIED;
     }
 
     Optional<Send> next(DeliveryState state, StepTimer timer) {

@@ -58,7 +58,7 @@ final class ReconnectDelay {
     private void noteResult(SendResult result, long now) {
         boolean isAlone = state.roster.members().size() == 1 && state.hasMissingHosts();
         checkAt = StepTimer.NEVER;
-        if (isAlone && result.verdict() == SendResult.Verdict.FAILED && !result.isRateLimited()) {
+        if (isAlone && result.verdict() == SendResult.Verdict.FAILED && !result.problem().isRateLimited()) {
             isolatedUntil = now + AFTER_FAILURE_MS;
             checkAt = now + CHECK_MS;
         }

@@ -2,7 +2,6 @@ package sensornet.notify.delivery;
 
 import java.util.Map;
 import java.util.Optional;
-import sensornet.alarm.Notice;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
@@ -15,7 +14,7 @@ import sensornet.logbook.LogbookEvent;
  * @param isFoundByCheck whether a connection check found the fault. Only then does a successful check on the same host clear it
  * @param test the id of the test that failed, or empty
  */
-record SendFault(String channel, long offer, String problem, boolean isRefusal, boolean isFoundByCheck, String test) {
+record SendFault(String channel, long offer, SendProblem problem, boolean isRefusal, boolean isFoundByCheck, String test) {
     static final String KIND = "notify.fault";
 
     static String key(String channel, String host) {
@@ -23,14 +22,14 @@ record SendFault(String channel, long offer, String problem, boolean isRefusal, 
     }
 
     Edit edit(String host) {
-        return Edit.put(KIND, key(channel, host), Map.of("channel", channel, "offer", Long.toString(offer), "problem", problem,
+        return Edit.put(KIND, key(channel, host), problem.addTo(Map.of("channel", channel, "offer", Long.toString(offer),
                 "refusal", Boolean.toString(isRefusal), "proved", Boolean.toString(isFoundByCheck), "test", test,
-                Edit.SUMMARY, host + " cannot send to " + channel + ": " + problem));
+                Edit.SUMMARY, host + " cannot send to " + channel + ": " + problem)));
     }
 
     static Optional<SendFault> of(LogbookEvent event) {
         return !event.field("offer").matches("\\d{1,18}") ? Optional.empty() : Optional.of(new SendFault(event.field("channel"),
-                Long.parseLong(event.field("offer")), Notice.line(event.field("problem"), Turn.MAX_PROBLEM),
+                Long.parseLong(event.field("offer")), SendProblem.read(event::field),
                 Boolean.parseBoolean(event.field("refusal")), Boolean.parseBoolean(event.field("proved")), event.field("test")));
     }
 }

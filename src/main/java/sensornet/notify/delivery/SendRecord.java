@@ -16,7 +16,7 @@ import sensornet.notify.delivery.SendResult.Verdict;
  * @param keys the keys of the messages, at most {@link #MAX_KEYS}
  * @param offer the logical clock of the host's {@link ChannelOffer}. A new offer ends a refusal, since a restart may have fixed the URL
  */
-record SendRecord(String channel, String shownAs, List<String> keys, Verdict verdict, String problem, long offer) {
+record SendRecord(String channel, String shownAs, List<String> keys, Verdict verdict, SendProblem problem, long offer) {
     static final String KIND = "delivery";
     /** The number of message keys that fit in one logbook field. */
     static final int MAX_KEYS = 100;
@@ -25,14 +25,14 @@ record SendRecord(String channel, String shownAs, List<String> keys, Verdict ver
         String joined = String.join(" ", keys);
         String what = (keys.size() == 1 ? "a message" : keys.size() + " messages") + " to " + shownAs;
         return Edit.put(KIND, channel + " " + Notice.digest(joined) + (verdict == Verdict.SENT ? "" : " " + host),
-                Map.of("channel", channel, "keys", joined, "verdict", verdict.name().toLowerCase(Locale.ROOT), "problem", problem,
+                problem.addTo(Map.of("channel", channel, "keys", joined, "verdict", verdict.name().toLowerCase(Locale.ROOT),
                         "offer", Long.toString(offer),
-                        Edit.SUMMARY, verdict == Verdict.SENT ? "sent " + what : "could not send " + what + ": " + problem));
+                        Edit.SUMMARY, verdict == Verdict.SENT ? "sent " + what : "could not send " + what + ": " + problem)));
     }
 
     static Optional<SendRecord> of(LogbookEvent event) {
         return Optional.of(new SendRecord(event.field("channel"), event.field("channel"), List.of(event.field("keys").split(" ")),
-                Verdict.valueOf(event.field("verdict").toUpperCase(Locale.ROOT)), Notice.line(event.field("problem"), Turn.MAX_PROBLEM),
+                Verdict.valueOf(event.field("verdict").toUpperCase(Locale.ROOT)), SendProblem.read(event::field),
                 Long.parseLong(event.field("offer"))));
     }
 }

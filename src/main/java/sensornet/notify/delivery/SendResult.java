@@ -5,19 +5,19 @@ import sensornet.internal.message.ServiceAnswer;
 /**
  * The result of one request to a notification service.
  *
- * @param problem the error, or empty on success. It is one line without secrets, since it is written to the logbook
+ * @param problem the error, or {@link SendProblem#NONE} on success
  * @param retryAfterMs how long the service asks all hosts to wait. A successful connection check may use it to request an early recheck
  * @param answer data from the response that is needed later, or null
  */
-public record SendResult(Verdict verdict, String problem, long retryAfterMs, ServiceAnswer answer) {
-    public static final SendResult SENT = new SendResult(Verdict.SENT, "", 0);
+public record SendResult(Verdict verdict, SendProblem problem, long retryAfterMs, ServiceAnswer answer) {
+    public static final SendResult SENT = new SendResult(Verdict.SENT, SendProblem.NONE, 0);
 
-    public SendResult(Verdict verdict, String problem, long retryAfterMs) {
+    public SendResult(Verdict verdict, SendProblem problem, long retryAfterMs) {
         this(verdict, problem, retryAfterMs, null);
     }
 
     public SendResult(ServiceAnswer answer) {
-        this(Verdict.SENT, "", 0, answer);
+        this(Verdict.SENT, SendProblem.NONE, 0, answer);
     }
 
     /** The kind of outcome, which determines whether and how soon the request is retried. */
@@ -32,23 +32,27 @@ public record SendResult(Verdict verdict, String problem, long retryAfterMs, Ser
     }
 
     public static SendResult failed(String problem) {
+        return failed(SendProblem.of(problem));
+    }
+
+    public static SendResult failed(SendProblem problem) {
         return failed(problem, 0);
     }
 
-    public static SendResult failed(String problem, long retryAfterMs) {
+    public static SendResult failed(SendProblem problem, long retryAfterMs) {
         return new SendResult(Verdict.FAILED, problem, retryAfterMs);
     }
 
     public static SendResult refused(String problem) {
+        return refused(SendProblem.of(problem));
+    }
+
+    public static SendResult refused(SendProblem problem) {
         return new SendResult(Verdict.REFUSED, problem, 0);
     }
 
-    public static SendResult forbidden(String problem) {
+    public static SendResult forbidden(SendProblem problem) {
         return new SendResult(Verdict.FORBIDDEN, problem, 0);
-    }
-
-    boolean isRateLimited() {
-        return SendProblem.parse(problem).httpStatus() == 429;
     }
 
     public boolean isSent() {

@@ -2,7 +2,6 @@ package sensornet.notify.delivery;
 
 import java.util.Map;
 import java.util.Optional;
-import sensornet.alarm.Notice;
 import sensornet.base.text.DurationText;
 import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
@@ -19,9 +18,8 @@ import sensornet.notify.delivery.SendResult.Verdict;
  * @param problem the error of the last attempt, or empty
  * @param target the destination that demanded {@code holdMs}; empty if a host of release 0.3.0 wrote the entry
  */
-record Turn(String host, long offer, int failures, long waitMs, long holdMs, String problem, boolean broken, String target) {
+record Turn(String host, long offer, int failures, long waitMs, long holdMs, SendProblem problem, boolean broken, String target) {
     static final String KIND = "sender";
-    static final int MAX_PROBLEM = 400;
     /** The longest pause that is honoured. A service that demands more is tried again after this time. */
     static final long MAX_WAIT_MS = 24 * 3_600_000L;
     /** If the service demands a pause at least this long, alarms would arrive too late, so the channel is shown as broken. */
@@ -31,7 +29,7 @@ record Turn(String host, long offer, int failures, long waitMs, long holdMs, Str
     private static final long MAX_BACKOFF_MS = 120_000;
 
     static Turn working(String host, long offer) {
-        return new Turn(host, offer, 0, 0, 0, "", false, "");
+        return new Turn(host, offer, 0, 0, 0, SendProblem.NONE, false, "");
     }
 
     /** Returns the turn for the host {@code next}, after a failed attempt on the host {@code self}. */
@@ -39,7 +37,7 @@ record Turn(String host, long offer, int failures, long waitMs, long holdMs, Str
         long hold = holdMs(result);
         String pause = hold < SHOWN_HOLD_MS ? "" : "; it must wait " + DurationText.words(hold) + " before the next try";
         return new Turn(next.host(), next.clock(), failures, Math.max(hold, backoffMs), hold,
-                Notice.line("on " + self + ", " + result.problem() + pause, MAX_PROBLEM),
+                result.problem().withText("on " + self + ", " + result.problem() + pause),
                 result.verdict() != Verdict.FAILED || hold >= BROKEN_HOLD_MS, target);
     }
 
@@ -49,7 +47,7 @@ record Turn(String host, long offer, int failures, long waitMs, long holdMs, Str
 
     /** Returns whether the service is only briefly rate limiting. This host is not at fault, and a test can wait for the retry. */
     static boolean isBriefPause(SendResult result) {
-        return result.isRateLimited() && result.retryAfterMs() > 0 && result.retryAfterMs() <= BRIEF_HOLD_MS;
+        return result.problem().isRateLimited() && result.retryAfterMs() > 0 && result.retryAfterMs() <= BRIEF_HOLD_MS;
     }
 
     /** Returns this turn for another host, without the backoff, and with {@code elapsedMs} deducted from the service's pause. */
@@ -70,14 +68,14 @@ record Turn(String host, long offer, int failures, long waitMs, long holdMs, Str
 
     Edit edit(String kind, String channel) {
         String summary = problem.isEmpty() ? host + " sends to " + channel : channel + " failed " + problem + "; " + host + " tries next";
-        return Edit.put(kind, channel, Map.of("host", host, "offer", Long.toString(offer), "failures", Integer.toString(failures),
-                "wait", Long.toString(waitMs), "hold", Long.toString(holdMs), "problem", problem, "broken", Boolean.toString(broken),
-                "target", target, Edit.SUMMARY, summary));
+        return Edit.put(kind, channel, problem.addTo(Map.of("host", host, "offer", Long.toString(offer),
+                "failures", Integer.toString(failures), "wait", Long.toString(waitMs), "hold", Long.toString(holdMs),
+                "broken", Boolean.toString(broken), "target", target, Edit.SUMMARY, summary)));
     }
 
     static Optional<Turn> of(LogbookEvent event) {
         return Optional.of(new Turn(event.field("host"), Long.parseLong(event.field("offer")), Integer.parseInt(event.field("failures")),
                 Math.min(MAX_WAIT_MS, Long.parseLong(event.field("wait"))), Math.min(MAX_WAIT_MS, Long.parseLong(event.field("hold"))),
-                Notice.line(event.field("problem"), MAX_PROBLEM), Boolean.parseBoolean(event.field("broken")), event.field("target")));
+                SendProblem.read(event::field), Boolean.parseBoolean(event.field("broken")), event.field("target")));
     }
 }

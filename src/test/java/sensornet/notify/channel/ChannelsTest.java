@@ -37,6 +37,7 @@ import sensornet.internal.message.Memo;
 import sensornet.json.JsonReader;
 import sensornet.notify.ErrandContext;
 import sensornet.notify.StandIn;
+import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 
 /** Sends only to stand-ins on loopback. For the hosted services it looks at the request that would be made. */
@@ -111,14 +112,14 @@ class ChannelsTest {
     void httpStatusDecidesTheSendResultAndRedirectsAreNotFollowed() {
         Sender hook = sender("http://" + server.address() + "/secret");
         server.answer(404, "no /secret here");
-        assertEquals(SendResult.refused("HTTP 404"), hook.send(ONE, ""));
+        assertEquals(SendResult.refused(SendProblem.parse("HTTP 404")), hook.send(ONE, ""));
         server.answer(401, "", Map.of("WWW-Authenticate", "Basic realm=x"));
         assertEquals(SendResult.refused("HTTP 401"), hook.send(ONE, ""));
         server.answer(307, "", Map.of("Location", "/elsewhere"));
         assertEquals(SendResult.refused("HTTP 307, a redirect; give the final URL"), hook.send(ONE, ""));
         assertEquals(SendResult.Verdict.REFUSED, WebhookSender.ping("http://" + server.address()).send(List.of(), "").verdict());
         server.answer(429, "", Map.of("Retry-After", "7"));
-        assertEquals(SendResult.failed("HTTP 429", 7_000), hook.send(ONE, ""));
+        assertEquals(SendResult.failed(SendProblem.parse("HTTP 429"), 7_000), hook.send(ONE, ""));
         server.answer(503, "", Map.of("Retry-After", "Fri, 01 Jan 2100 00:00:00 GMT"));
         assertTrue(hook.send(ONE, "").retryAfterMs() > 1_000_000);
         server.answer(200, "x".repeat(3_000_000));
@@ -141,7 +142,7 @@ class ChannelsTest {
                 }
             });
             WebCall call = new WebCall(URI.create("http://127.0.0.1:" + slow.getLocalPort() + "/"), "text/plain", "x");
-            assertEquals(SendResult.failed(Problems.TIMEOUT), call.send(reply -> reply.result(""), 300));
+            assertEquals(SendResult.failed(SendProblem.TIMEOUT), call.send(reply -> reply.result(""), 300));
         }
     }
 
@@ -184,7 +185,7 @@ class ChannelsTest {
         server.answer(429, "{\"code\":42901,\"error\":\"limit reached for lab\"}");
         Sender ntfy = sender("ntfy://" + server.address() + "/lab");
         assertEquals(server.address(), ntfy.server(), "nothing may go to the real one");
-        assertEquals(SendResult.failed("HTTP 429, limit reached for ****", 10_000), ntfy.send(ONE, ""));
+        assertEquals(SendResult.failed(SendProblem.parse("HTTP 429, limit reached for ****"), 10_000), ntfy.send(ONE, ""));
     }
 
     @Test
@@ -210,7 +211,7 @@ class ChannelsTest {
                 false,
                 "link_preview_options", Map.of("is_disabled", true)), JsonReader.read(server.last().body(), Double::valueOf));
         server.answer(429, "{\"ok\":false,\"description\":\"Too Many\",\"parameters\":{\"retry_after\":31}}");
-        assertEquals(SendResult.failed("HTTP 429, Too Many", 31_000), bot.send(ONE, ""));
+        assertEquals(SendResult.failed(SendProblem.parse("HTTP 429, Too Many"), 31_000), bot.send(ONE, ""));
         server.answer(400, "{\"ok\":false,\"description\":\"chat not found\\nfor tok\"}");
         assertEquals(SendResult.refused("HTTP 400, chat not found for ****"), bot.send(ONE, ""));
         server.answer(200, "<html>Log in to this network</html>");
@@ -228,11 +229,11 @@ class ChannelsTest {
         pushover.send(List.of(cleared("f")), "");
         assertTrue(server.last().body().endsWith("&priority=0"), "an all-clear is no emergency");
         server.answer(200, "{\"status\":0,\"errors\":[\"ukey is invalid\"]}");
-        assertEquals(SendResult.forbidden("HTTP 200, **** is invalid"), pushover.send(ONE, ""));
+        assertEquals(SendResult.forbidden(SendProblem.of("HTTP 200, **** is invalid")), pushover.send(ONE, ""));
         server.answer(429, "{\"status\":0}");
-        assertEquals(SendResult.forbidden("HTTP 429"), pushover.send(ONE, ""));
+        assertEquals(SendResult.forbidden(SendProblem.parse("HTTP 429")), pushover.send(ONE, ""));
         server.answer(500, "");
-        assertEquals(SendResult.failed("HTTP 500", 5_000), pushover.send(ONE, ""));
+        assertEquals(SendResult.failed(SendProblem.of("HTTP 500"), 5_000), pushover.send(ONE, ""));
     }
 
     @Test

@@ -42,6 +42,7 @@ import sensornet.internal.message.Memo;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.notify.ErrandContext;
 import sensornet.notify.StandIn;
+import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 import sensornet.notify.delivery.SendResult.Verdict;
 
@@ -157,7 +158,7 @@ class ServicesTest {
         server.answer(200, "{\"id\":\"x\"}");
         Sender ntfy = sender("ntfy://" + server.address() + "/lab?dark=30s");
         for (int i = 0; i < 2; i++) {
-            assertThat(ntfy.perform(new Errand.Renew(null, 30_000), context).problem()).contains("update ntfy");
+            assertThat(ntfy.perform(new Errand.Renew(null, 30_000), context).problem().text()).contains("update ntfy");
         }
         assertEquals(List.of("/lab-probe"), server.requests().stream().map(StandIn.Got::target).toList());
     }
@@ -172,7 +173,7 @@ class ServicesTest {
         assertEquals(List.of("/api/webhooks/1/t", "/bot1:t/sendChatAction?chat_id=7&action=typing", "/1/users/validate.json"),
                 server.requests().stream().map(StandIn.Got::target).toList());
         server.close();
-        senders.forEach(each -> assertEquals("the server cannot be reached", each.perform(prove, context).problem()));
+        senders.forEach(each -> assertEquals(SendProblem.UNREACHABLE, each.perform(prove, context).problem()));
 
         assumeTrue(File.separatorChar == '/', "a command is proved only with a POSIX shell");
         Path rang = directory.resolve("has rung");
@@ -180,9 +181,9 @@ class ServicesTest {
             assertEquals(SendResult.SENT, sender("run:" + command.formatted(rang)).perform(prove, context), command);
         }
         assertFalse(Files.exists(rang));
-        assertThat(sender("text:LC_ALL=C.UTF-8 no-such-modem on").perform(prove, context).problem()).contains("not found");
-        assertThat(sender("run:no-such-siren on").perform(prove, context).problem()).contains("not found");
-        assertThat(sender("run:'" + Files.createFile(rang) + "'").perform(prove, context).problem()).contains("not executable");
+        assertThat(sender("text:LC_ALL=C.UTF-8 no-such-modem on").perform(prove, context).problem().text()).contains("not found");
+        assertThat(sender("run:no-such-siren on").perform(prove, context).problem().text()).contains("not found");
+        assertThat(sender("run:'" + Files.createFile(rang) + "'").perform(prove, context).problem().text()).contains("not executable");
     }
 
     @ParameterizedTest
@@ -253,7 +254,7 @@ class ServicesTest {
     @Test
     void errorForAMigratedTelegramChatNamesTheNewChatId() {
         server.answer(400, "{\"ok\":false,\"description\":\"upgraded\",\"parameters\":{\"migrate_to_chat_id\":-1001234567890}}");
-        assertThat(relayed("tgram://1:tok/2").send(ONE, "").problem()).contains("chat id -1001234567890");
+        assertThat(relayed("tgram://1:tok/2").send(ONE, "").problem().text()).contains("chat id -1001234567890");
     }
 
     @Test

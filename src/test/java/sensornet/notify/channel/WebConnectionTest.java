@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.FreePorts;
 import sensornet.base.Threads;
+import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 
 /** Proxies, addresses and TLS, all on loopback. */
@@ -85,10 +86,11 @@ class WebConnectionTest {
             String at = "@127.0.0.1:" + proxy.getLocalPort();
             assertEquals(SendResult.SENT, post(closed, "http://u:p%40" + at));
             assertEquals(List.of("CONNECT " + closed + " HTTP/1.1"), tunnels);
-            assertEquals("through the proxy, HTTP 407: check the login in https_proxy; directly, the server cannot be reached",
+            assertEquals(SendProblem.of(SendProblem.Reason.UNREACHABLE,
+                    "through the proxy, HTTP 407: check the login in https_proxy; directly, the server cannot be reached"),
                     post(closed, "u:wrong" + at).problem());
             assertEquals(SendResult.SENT, post("127.0.0.1:" + port, "u:wrong" + at));
-            assertThat(post("localhost:" + port, "u:p@" + at).problem()).contains("not trusted");
+            assertThat(post("localhost:" + port, "u:p@" + at).problem().text()).contains("not trusted");
         } finally {
             SSLContext.setDefault(usual);
             server.stop(0);

@@ -56,7 +56,8 @@ class DeliverySeedsTest {
             random = new Random(seed);
             group.service = (host, send) -> {
                 send.notices().forEach(n -> assertFalse(n.state() == State.REMINDER && group.hushed.contains(n.alarm()), "A4: " + n));
-                return offline.contains(host) ? SendResult.failed("down", random.nextInt(4) == 0 ? 3_000 : 0) : SendResult.SENT;
+                return offline.contains(host) ? SendResult.failed(SendProblem.of("down"), random.nextInt(4) == 0 ? 3_000 : 0)
+                        : SendResult.SENT;
             };
         }
 

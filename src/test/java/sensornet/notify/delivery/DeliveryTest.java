@@ -80,7 +80,7 @@ class DeliveryTest {
     @Test
     void afterHttp429NoHostSendsUntilRetryAfterHasElapsed() {
         SendingGroup group = SendingGroup.ofThree(HOOK);
-        group.service = (host, send) -> group.now == 0 ? SendResult.failed("429", 30_000) : SendResult.SENT;
+        group.service = (host, send) -> group.now == 0 ? SendResult.failed(SendProblem.of("429"), 30_000) : SendResult.SENT;
         group.hand(raised("f"));
         group.run(100);
         group.kill("b");
@@ -147,7 +147,7 @@ class DeliveryTest {
     @Test
     void aForbiddenRequestIsTriedOnceByEachHostAndAgainAfterARestart() {
         SendingGroup group = SendingGroup.ofThree(PHONE);
-        group.service = (host, send) -> SendResult.forbidden("bad token");
+        group.service = (host, send) -> SendResult.forbidden(SendProblem.of("bad token"));
         group.hand(raised("f"));
         group.run(DAY);
         assertEquals(List.of("a", "b", "c"), group.senders());
@@ -183,8 +183,9 @@ class DeliveryTest {
         group.hand(test);
         assertEquals(Receipt.Status.WAITING, group.any().state.receipts(test.key()).get(1).status());
         group.run(200);
-        assertEquals(List.of(new Receipt("boss", Receipt.Status.SENT, "a", ""), new Receipt("phone", Receipt.Status.FAILED, "c", "down"),
-                new Receipt("ping", Receipt.Status.SENT, "a", "")), group.any().state.receipts(test.key()));
+        assertEquals(List.of(new Receipt("boss", Receipt.Status.SENT, "a", SendProblem.NONE),
+                new Receipt("phone", Receipt.Status.FAILED, "c", SendProblem.of("down")),
+                new Receipt("ping", Receipt.Status.SENT, "a", SendProblem.NONE)), group.any().state.receipts(test.key()));
     }
 
     @Test
@@ -206,7 +207,7 @@ class DeliveryTest {
     @Test
     void undeliverableMessagesAndTheirTimersAreGoneAfterEightDays() {
         SendingGroup group = SendingGroup.ofThree(HOOK, PHONE);
-        group.service = (host, send) -> send.channel().equals(PHONE) ? SendResult.forbidden("no") : SendResult.SENT;
+        group.service = (host, send) -> send.channel().equals(PHONE) ? SendResult.forbidden(SendProblem.of("no")) : SendResult.SENT;
         group.start("d", ChannelSpec.of("gone", Kind.MAIL, 0));
         group.kill("d");
         group.hand(raised("f"), cleared("f"), Notice.test("t", 0, "test"));

@@ -204,8 +204,8 @@ class ErrandsTest {
         assertEquals(List.of("SENT c", "WAITING b", "WAITING a"),
                 group.any().state.receipts(test.key()).stream().map(receipt -> receipt.status() + " " + receipt.host()).toList());
         group.run(group.requestMs);
-        assertEquals(List.of(new Receipt("hook", Receipt.Status.SENT, "c", ""),
-                new Receipt("hook", Receipt.Status.FAILED, "a", "no route")), group.any().state.receipts(test.key()));
+        assertEquals(List.of(new Receipt("hook", Receipt.Status.SENT, "c", SendProblem.NONE),
+                new Receipt("hook", Receipt.Status.FAILED, "a", SendProblem.of("no route"))), group.any().state.receipts(test.key()));
         assertEquals(1, findings("a").size());
         group.run(HOUR);
         assertEquals(List.of("test"), group.received("hook"));
@@ -244,7 +244,7 @@ class ErrandsTest {
     void passingConnectionCheckDoesNotClearTheFindingOfARefusedMessage() {
         startThree(false, 0, HOOK);
         assertEquals(List.of("host c cannot reach channel hook (HTTP 404)"),
-                afterMessage(raised("f"), "c", SendResult.refused("HTTP 404")));
+                afterMessage(raised("f"), "c", SendResult.refused(SendProblem.parse("HTTP 404"))));
         assertEquals(1, afterMessage(Notice.test("t", 0, "test"), "", SendResult.SENT).size());
         assertEquals(List.of(), afterMessage(raised("g"), "ab", SendResult.failed("HTTP 503")));
         assertEquals(List.of(), findings("b"), "a blip");
@@ -260,7 +260,7 @@ class ErrandsTest {
     @Test
     void webhookThatRefusedAllHostsLeavesNoFindingOnceItIsFixed() {
         startThree(false, 0, HOOK);
-        afterMessage(raised("f"), "abc", SendResult.refused("HTTP 404"));
+        afterMessage(raised("f"), "abc", SendResult.refused(SendProblem.parse("HTTP 404")));
         assertThat(findings("a")).isNotEmpty();
         afterMessage(cleared("f"), "", SendResult.SENT);
         List.of("a", "b", "c").forEach(host -> assertEquals(List.of(), findings(host)));

@@ -21,7 +21,7 @@ class MissedEscalationTest {
     private static final long DAY = 24 * HOUR;
     private static final ChannelSpec OPS = ChannelSpec.of("ops", ChannelSpec.Kind.WEBHOOK, 0);
     private static final ChannelSpec BOSS = ChannelSpec.of("boss", ChannelSpec.Kind.WEBHOOK, 10 * MINUTE);
-    private static final SendResult DOWN = SendResult.failed("the server cannot be reached");
+    private static final SendResult DOWN = SendResult.failed(SendProblem.UNREACHABLE);
 
     private final SendingGroup group = new SendingGroup();
 
@@ -66,7 +66,7 @@ class MissedEscalationTest {
     void bossGetsTheAlarmAtOnceIfOpsRefusesIt() {
         group.start("a", OPS);
         raiseAndClear();
-        goOnline(SendResult.refused("HTTP 403"));
+        goOnline(SendResult.refused(SendProblem.parse("HTTP 403")));
         assertBossGotTheAlarm();
     }
 
@@ -95,7 +95,8 @@ class MissedEscalationTest {
         group.start("a", OPS);
         raiseAndClear();
         for (int i = 0; i < 3_000; i++) {
-            SendRecord record = new SendRecord("other" + i, "other", List.of(raised("f").key()), SendResult.Verdict.REFUSED, "", 0);
+            SendRecord record = new SendRecord("other" + i, "other", List.of(raised("f").key()), SendResult.Verdict.REFUSED,
+                    SendProblem.NONE, 0);
             group.any().logbook.append("", record.edit("a"));
         }
         goOnline(DOWN);
@@ -118,7 +119,7 @@ class MissedEscalationTest {
         String copy = Notice.idForAbsentHost("f");
         for (Notice notice : List.of(raised(copy), cleared(copy))) {
             hand(notice, Map.of("sensor", "f", "missing", "b"));
-            SendRecord record = new SendRecord("ops", "ops", List.of(notice.key()), SendResult.Verdict.SENT, "", 0);
+            SendRecord record = new SendRecord("ops", "ops", List.of(notice.key()), SendResult.Verdict.SENT, SendProblem.NONE, 0);
             group.any().logbook.append("", record.edit("a"));
         }
         goOnline(DOWN);

@@ -21,8 +21,8 @@ class PersonCheckTest {
     private static final long MINUTE = 60_000;
     private static final long DAY = 24 * 60 * MINUTE;
     private static final ChannelSpec OWNER = ChannelSpec.of("owner", ChannelSpec.Kind.NTFY, 0);
-    private static final SendResult NO_WAY = SendResult.failed("the server cannot be reached");
-    private static final SendResult TOO_MANY = SendResult.failed("HTTP 429", 10_000);
+    private static final SendResult NO_WAY = SendResult.failed(SendProblem.UNREACHABLE);
+    private static final SendResult TOO_MANY = SendResult.failed(SendProblem.parse("HTTP 429"), 10_000);
 
     private final SendingGroup group = new SendingGroup();
 
@@ -93,7 +93,7 @@ class PersonCheckTest {
 
     @Test
     void refusalOfOnlyTheOwnersTopicCausesNoFindingForOtherPeople() {
-        group.service = (host, send) -> send.channel().equals(OWNER) ? SendResult.refused("HTTP 403") : SendResult.SENT;
+        group.service = (host, send) -> send.channel().equals(OWNER) ? SendResult.refused(SendProblem.parse("HTTP 403")) : SendResult.SENT;
         group.run(DAY);
         assertEquals(List.of("owner"), group.troubles("a").stream().map(Finding::subject).toList());
     }
@@ -105,7 +105,7 @@ class PersonCheckTest {
             if (!send.channel().id().equals("Anna") || !(send.errand() instanceof Errand.Prove)) {
                 return SendResult.SENT;
             }
-            return checksOfHer[0]++ == 0 ? NO_WAY : SendResult.refused("HTTP 403");
+            return checksOfHer[0]++ == 0 ? NO_WAY : SendResult.refused(SendProblem.parse("HTTP 403"));
         };
         group.run(DAY);
         assertEquals(List.of("Anna gets no alarms: channel Anna is broken: on a, HTTP 403"),
@@ -137,7 +137,7 @@ class PersonCheckTest {
     @Test
     void refusedTopicOfAPersonIsReportedUntilFixedThoughTheBaseChannelWorks() {
         group.service = (host, send) -> send.channel().id().equals("Anna") && !(send.errand() instanceof Errand.Listen)
-                ? SendResult.refused("HTTP 403") : SendResult.SENT;
+                ? SendResult.refused(SendProblem.parse("HTTP 403")) : SendResult.SENT;
         group.run(DAY);
         test("a", "");
         assertEquals(List.of("Anna"), group.troubles("b").stream().map(Finding::subject).distinct().toList());
@@ -148,7 +148,8 @@ class PersonCheckTest {
 
     @Test
     void connectionCheckThatReturnsARetryDelayIsRepeatedOnlyByTheSameHost() {
-        group.service = (host, send) -> new SendResult(SendResult.Verdict.SENT, "", send.channel().id().equals("Anna") ? 5 * MINUTE : 0);
+        group.service = (host, send) -> new SendResult(SendResult.Verdict.SENT, SendProblem.NONE,
+                send.channel().id().equals("Anna") ? 5 * MINUTE : 0);
         test("b", "Anna");
         checks();
         group.service = (host, send) -> SendResult.SENT;
