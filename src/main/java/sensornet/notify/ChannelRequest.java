@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -22,6 +21,7 @@ import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
 import sensornet.internal.message.SensorLabel;
 import sensornet.internal.message.SummaryHooks;
+import sensornet.internal.message.WatchedSite;
 import sensornet.notify.channel.Sender;
 import sensornet.notify.delivery.Delivery.Send;
 import sensornet.notify.delivery.SendResult;
@@ -44,9 +44,8 @@ final class ChannelRequest implements Errand.Context {
     private volatile Long busySince;
 
     /** The dependencies that all of a notifier's requests share. */
-    record Shared(String group, Supplier<String> link, TapHandler taps, Supplier<SummaryHooks> summaries,
-            Function<String, SensorLabel> labels, Supplier<List<Notice>> unacknowledged, Supplier<List<String>> lastValues,
-            Supplier<String> title) {
+    record Shared(WatchedSite site, Supplier<String> link, TapHandler taps, Supplier<SummaryHooks> summaries,
+            Supplier<List<Notice>> unacknowledged, Supplier<String> title) {
     }
 
     ChannelRequest(Send send, Sender sender, Shared shared) {
@@ -90,7 +89,7 @@ final class ChannelRequest implements Errand.Context {
 
     @Override
     public String group() {
-        return shared.group;
+        return shared.site.group();
     }
 
     @Override
@@ -105,7 +104,7 @@ final class ChannelRequest implements Errand.Context {
 
     @Override
     public SensorLabel label(String sensor, String host) {
-        return sensor.isEmpty() ? new SensorLabel(host, "") : shared.labels.apply(sensor);
+        return sensor.isEmpty() ? new SensorLabel(host, "") : shared.site.label(sensor);
     }
 
     @Override
@@ -117,7 +116,7 @@ final class ChannelRequest implements Errand.Context {
 
     @Override
     public List<String> lastValues() {
-        return shared.lastValues.get();
+        return shared.site.lastValues();
     }
 
     @Override

@@ -58,16 +58,14 @@ final class TapHandler {
     void tapped(ChannelSpec channel, ChannelTraits traits, ButtonTap tap) {
         String by = tap.device().isEmpty() ? channel.id() : tap.device() + " (" + channel.id() + ")";
         SummaryHooks hooks = summaries.get();
-        boolean isTest = !tap.ids().isEmpty() && wasSent(tap.ids().get(0), State.TEST);
         boolean handled = switch (tap.button()) {
-            // Hosts before release 0.9.0 put an Acknowledge button on their test messages.
-            case ACKNOWLEDGE -> isTest ? answerTest(channel, tap) : acknowledge(tap, by);
-            case HEARD -> isTest && answerTest(channel, tap);
+            case ACKNOWLEDGE -> acknowledge(tap, by);
+            case HEARD -> wasSent(tap.ids().get(0), State.TEST) && answer(channel, tap, "Test", () -> "The button works.");
             case STATUS -> answer(channel, tap, "Status", site::status);
             case CHECKED -> hooks != null && hooks.checked(tap.ids().get(0), by, tap.timeMs());
             case UNKNOWN -> false;
         };
-        handled |= traits.hasButtons() && provesDelivery(tap, isTest) && confirm(traits.target(), tap);
+        handled |= traits.hasButtons() && provesDelivery(tap) && confirm(traits.target(), tap);
         if (!handled) {
             site.count("replies_ignored");
         }
@@ -80,10 +78,10 @@ final class TapHandler {
      * Returns whether the tap proves that alarms reach the phone. Acknowledging a recent alarm does, even if a colleague was faster. The
      * Status button does not, because it can be tapped on any old message.
      */
-    private boolean provesDelivery(ButtonTap tap, boolean isTest) {
+    private boolean provesDelivery(ButtonTap tap) {
         return switch (tap.button()) {
             case HEARD -> true;
-            case ACKNOWLEDGE -> isTest || tap.ids().stream().anyMatch(id -> wasSent(id, State.RAISED));
+            case ACKNOWLEDGE -> tap.ids().stream().anyMatch(id -> wasSent(id, State.RAISED));
             case STATUS, CHECKED, UNKNOWN -> false;
         };
     }
@@ -92,10 +90,6 @@ final class TapHandler {
         Optional<PhoneAnswer> answer = PhoneAnswer.ofTap(logbook, target, tap.ids().get(0), tap.timeMs());
         answer.ifPresent(first -> logbook.append("", first.edit()));
         return answer.isPresent();
-    }
-
-    private boolean answerTest(ChannelSpec channel, ButtonTap tap) {
-        return answer(channel, tap, "Test", () -> "The button works.");
     }
 
     private boolean wasSent(String alarm, State state) {

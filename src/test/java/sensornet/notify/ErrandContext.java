@@ -26,6 +26,11 @@ public final class ErrandContext implements Errand.Context {
     }
 
     @Override
+    public String title() {
+        return "";
+    }
+
+    @Override
     public String link() {
         return link;
     }

@@ -88,7 +88,7 @@ class NotifierRecoveryTest {
         logbooks.host("a").append("", raised("freezer").edit());
         logbooks.settle();
         NotifySettings.Destination phone = new NotifySettings.Destination(ChannelSpec.of("phone", sender.kind(), 0), sender);
-        return new Notifier(new NotifySettings(List.of(phone)), logbooks.host("a"), alarm -> false, () -> "", () -> true);
+        return new Notifier(new NotifySettings(List.of(phone)), logbooks.host("a"), alarm -> false, () -> "", () -> true, new MockSite());
     }
 
     private void assertAlarmIsSent() {

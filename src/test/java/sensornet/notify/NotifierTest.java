@@ -63,7 +63,7 @@ class NotifierTest {
 
     private Notifier notifier(String host, String ping, String... notify) {
         Notifier notifier = new Notifier(NotifySettings.parse(List.of(notify), ping, Duration.ofMillis(50), Durations::parse),
-                logbooks.host(host), alarm -> false, () -> "", () -> true);
+                logbooks.host(host), alarm -> false, () -> "", () -> true, new MockSite());
         notifier.start();
         return notifier;
     }

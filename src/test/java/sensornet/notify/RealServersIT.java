@@ -154,7 +154,7 @@ class RealServersIT {
             context.ringing.put("a1", context.label("1", ""));
             phone.tell(List.of(Notices.cleared("2")), context);
             String summary = "Day\nOpen: Freezer 1 is at -5 °C" + "\nFreezer 3: -22 to -19.5 °C".repeat(498);
-            phone.perform(new Errand.Tell(new Memo(Notice.digest(""), "s", "Day", summary, "", true, "")), context);
+            phone.perform(new Errand.Tell(new Memo(Notice.digest(""), "s", "Day", summary, "", true, "", List.of())), context);
             phone.tell(List.of(Notices.cleared("2"), raised("1")), context);
             for (String message : get(ntfy.address(), "/lab/json?poll=1").split("\n")) {
                 assertTrue(message.getBytes(UTF_8).length < 1_750, message); // with the server's own fields; a push holds it twice
@@ -183,7 +183,8 @@ class RealServersIT {
             sender(url + "?reply=yes&click=https://wiki.invalid/").tell(ONE, context);
             sender(url).tell(ONE, context);
             phone.tell(List.of(Notices.cleared("f")), context);
-            Errand summary = new Errand.Tell(new Memo(Notice.digest(""), "s", "Day", "Open: Freezer 1 is at -5 °C", "", true, ""));
+            Errand summary = new Errand.Tell(new Memo(Notice.digest(""), "s", "Day", "Open: Freezer 1 is at -5 °C", "", true, "",
+                    List.of("Freezer 1")));
             phone.perform(summary, context);
             context.ringing.put("a1", context.label("1", ""));
             phone.perform(summary, context);
@@ -224,7 +225,8 @@ class RealServersIT {
         String smtp = freeAddress();
         String api = mailpit(smtp, "--enable-chaos", "--chaos-triggers", "Recipient:451:50");
         Sender mail = sender("mailto://" + smtp + "?from=lab@example.org");
-        Errand summary = new Errand.Tell(new Memo(Notice.digest(""), "s", "Month: all is well", "Month: all is well.", "", true, "token"));
+        Errand summary = new Errand.Tell(new Memo(Notice.digest(""), "s", "Month: all is well", "Month: all is well.", "", true, "token",
+                List.of()));
         for (int i = 0; i < 25; i++) {
             mail.perform(summary, new ErrandContext());
         }
@@ -237,7 +239,7 @@ class RealServersIT {
         String smtp = freeAddress();
         String api = mailpit(smtp, "--max-message-size", "1");
         Sender mail = sender("mailto://" + smtp + "?from=lab@example.org");
-        Errand summary = new Errand.Tell(new Memo(Notice.digest(""), "s", "Month", "All is well", "", true, "token"));
+        Errand summary = new Errand.Tell(new Memo(Notice.digest(""), "s", "Month", "All is well", "", true, "token", List.of()));
         ErrandContext context = new ErrandContext();
         assertEquals(SendResult.SENT, mail.perform(summary, context));
         assertEquals(context.report, get(api, "/api/v1/message/latest/part/2"));

@@ -3,9 +3,7 @@ package sensornet.notify;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static sensornet.notify.Notices.raised;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -14,8 +12,6 @@ import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.ButtonTap.Button;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Memo;
-import sensornet.internal.message.SensorLabel;
-import sensornet.internal.message.WatchedSite;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.notify.delivery.ChannelSpec;
@@ -27,42 +23,8 @@ class TapHandlerTest {
     private static final ChannelTraits TRAITS = new ChannelTraits("ntfy", "abc123", true, 0);
 
     private final Logbook logbook = new MemoryLogbooks(() -> 0).host("a");
-    private final Site site = new Site();
+    private final MockSite site = new MockSite();
     private final TapHandler taps = new TapHandler(logbook, site, () -> null);
-
-    /** It takes every acknowledgement, as a peer does once a snooze has lifted the last one. */
-    private static final class Site implements WatchedSite {
-        final List<String> acknowledged = new ArrayList<>();
-        int statuses;
-        int ignored;
-
-        @Override
-        public String group() {
-            return "lab";
-        }
-
-        @Override
-        public SensorLabel label(String sensor) {
-            return SensorLabel.NONE;
-        }
-
-        @Override
-        public List<String> acknowledge(Map<String, Double> shown, String by) {
-            acknowledged.addAll(shown.keySet());
-            return List.copyOf(shown.keySet());
-        }
-
-        @Override
-        public String status() {
-            statuses++;
-            return "All is well.";
-        }
-
-        @Override
-        public void count(String name) {
-            ignored++;
-        }
-    }
 
     @Test
     void aReplayedTapDoesNotAcknowledgeAgainButANewOneDoes() {

@@ -36,7 +36,7 @@ public record ButtonTap(Button button, List<String> ids, String device, long tim
         ids = List.copyOf(ids);
     }
 
-    /** Encodes the value that a reminder shows, to be placed after the alarm's id. Release 0.4.0 treats it as an unknown id. */
+    /** Encodes the value that a reminder shows, to be placed after the alarm's id. */
     public static String encodeValue(double value) {
         return "-" + HexFormat.of().toHexDigits(Float.floatToIntBits((float) value));
     }

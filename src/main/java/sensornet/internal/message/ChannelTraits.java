@@ -3,8 +3,7 @@ package sensornet.internal.message;
 import java.util.List;
 
 /**
- * A channel's service and URL options, which the group shares in addition to its name, kind and delay. Members on release 0.3.0 ignore this
- * data, and treat a chat channel as a webhook.
+ * A channel's service and URL options, which the group shares in addition to its name, kind and delay.
  *
  * @param service the service's name, such as {@code ntfy} or {@code slack}
  * @param target a six-digit hash that is equal for URLs that reach the same recipient through the same server

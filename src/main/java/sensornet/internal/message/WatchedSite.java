@@ -21,9 +21,7 @@ public interface WatchedSite {
     String status();
 
     /** Returns lines for the {@code dark=} message: the time, then each sensor's last value, with monitored sensors first. */
-    default List<String> lastValues() {
-        return List.of();
-    }
+    List<String> lastValues();
 
     /** Adds one to a counter of the peer. */
     void count(String name);

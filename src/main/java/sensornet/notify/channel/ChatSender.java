@@ -11,8 +11,8 @@ import sensornet.notify.delivery.SendResult;
  * that the server can be reached, and turns the server's reply into success or failure. Each subclass builds the message in the format of
  * its service.
  *
- * <p>In the logbook, such a channel has the kind "webhook", because peers of release 0.3.0 treat the same {@code https://} URL as a
- * webhook. So old and new peers give the channel the same name, and know that they share one channel when they take turns at sending.
+ * <p>In the logbook, such a channel has the kind "webhook". An unnamed channel's id includes its kind, and stored rules and other hosts
+ * know the channel by that id, so the kind must not change.
  */
 abstract class ChatSender extends ReadableSender {
     final URI uri;

@@ -47,7 +47,7 @@ final class CommandSender implements Sender {
         this.limitMs = limitMs;
     }
 
-    /** Returns RUN even for {@code text:}, because a 0.5.0 member skips channels of unknown kinds, and would delete their messages. */
+    /** Returns RUN even for {@code text:}, because other hosts know it by that kind, and skip a kind that is new to them. */
     @Override
     public Kind kind() {
         return Kind.RUN;

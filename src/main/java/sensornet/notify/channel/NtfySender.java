@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import sensornet.alarm.Notice;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.ChannelTraits;
@@ -139,11 +138,7 @@ final class NtfySender extends ReadableSender {
         return found;
     }
 
-    WebCall request(List<Notice> notices, String link) {
-        return request(new ReadableMessage(notices), link);
-    }
-
-    private WebCall request(ReadableMessage message, String link) {
+    WebCall request(ReadableMessage message, String link) {
         String title = message.title();
         boolean isPlain = title.matches("[ -~]*") && !title.contains("=?");
         boolean anyUnacked = traits.hasButtons() && message.hasUnacknowledged();

@@ -116,10 +116,6 @@ final class PushoverSender extends ReadableSender {
         return new ChannelTraits(kind().word(), ChannelUrl.fingerprint(destination() + " " + token + " " + uri), false, 0);
     }
 
-    WebCall request(List<Notice> notices, String link) {
-        return request(new ReadableMessage(notices), link);
-    }
-
     /** Returns the configured priority for an urgent message. Other messages are capped at NORMAL, or MODERATE if they are quiet. */
     private int priorityOf(ReadableMessage message) {
         if (message.isUrgent()) {
@@ -128,7 +124,7 @@ final class PushoverSender extends ReadableSender {
         return Math.min(priority, message.isQuiet() ? MODERATE : NORMAL);
     }
 
-    private WebCall request(ReadableMessage message, String link) {
+    WebCall request(ReadableMessage message, String link) {
         int level = priorityOf(message);
         Map<String, String> form = new LinkedHashMap<>();
         form.put("token", token);

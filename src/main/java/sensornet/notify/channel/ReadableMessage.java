@@ -110,7 +110,7 @@ final class ReadableMessage {
         Map<String, SensorLabel> open = new LinkedHashMap<>(memo.isSummary() ? unacked.get() : Map.of());
         for (String line : memo.text().split("\n", -1)) {
             int index = lines.size();
-            List<String> named = open.keySet().stream().filter(id -> showsAlarm(memo, index, line, open.get(id).name())).toList();
+            List<String> named = open.keySet().stream().filter(id -> showsAlarm(memo, index, open.get(id).name())).toList();
             lines.add(new Line(newsOf(memo), line, memo.isDrill() ? List.of(memo.key()) : named, SensorLabel.NONE));
             named.forEach(open::remove);
         }
@@ -119,13 +119,8 @@ final class ReadableMessage {
         heading = List.of(memo.title());
     }
 
-    private static boolean showsAlarm(Memo summary, int index, String line, String name) {
+    private static boolean showsAlarm(Memo summary, int index, String name) {
         List<String> subjects = summary.alarmSubjects();
-        // Hosts up to release 0.10.0 write no subjects, so search the text. The list of all sensors does not match, because there a colon
-        // follows each name.
-        if (subjects.isEmpty()) {
-            return line.contains(" " + name + " ");
-        }
         return !name.isEmpty() && index < subjects.size() && subjects.get(index).equals(name);
     }
 

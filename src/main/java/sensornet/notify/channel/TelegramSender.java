@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import sensornet.alarm.Notice;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.json.JsonWriter;
 import sensornet.notify.delivery.ChannelSpec.Kind;
@@ -64,11 +63,7 @@ final class TelegramSender extends ReadableSender {
     }
 
     /** Builds the request. It sets no {@code parse_mode}, so a {@code *} or {@code <} in a name is not read as markup. */
-    WebCall request(List<Notice> notices, String link) {
-        return request(new ReadableMessage(notices), link);
-    }
-
-    private WebCall request(ReadableMessage message, String link) {
+    WebCall request(ReadableMessage message, String link) {
         JsonWriter json = new JsonWriter().beginObject().member("chat_id", chat)
                 .member("text", message.title() + "\n" + message.text(MAX_BYTES) + (link.isEmpty() ? "" : "\n" + link))
                 .member("disable_notification", silent || message.isQuiet());

@@ -28,7 +28,6 @@ final class WebCall {
     /** The request body, or null if there is none. */
     final String body;
     private String method;
-    private Map<String, String> environment = System.getenv();
 
     /**
      * @param retryAfterMs the delay that the server asks for before a retry, or 0 if it gave none
@@ -98,12 +97,6 @@ final class WebCall {
         return this;
     }
 
-    /** Overrides the environment variables from which the proxy settings are read. */
-    WebCall environment(Map<String, String> variables) {
-        environment = variables;
-        return this;
-    }
-
     /** Sets a header, unless the value is empty. */
     WebCall header(String name, String value) {
         if (!value.isEmpty()) {
@@ -122,7 +115,7 @@ final class WebCall {
     }
 
     SendResult send(Function<Reply, SendResult> toResult, int limitMs) {
-        try (WebConnection connection = WebConnection.open(uri, environment, limitMs)) {
+        try (WebConnection connection = WebConnection.open(uri, System.getenv(), limitMs)) {
             return toResult.apply(Reply.of(connection.exchange(method, headers, body)));
         } catch (IOException e) {
             return SendResult.failed(Problems.of(e));
@@ -134,7 +127,7 @@ final class WebCall {
      * contacts the server only when it gets a request, so in that case an OPTIONS request goes to an unrelated path.
      */
     SendResult testConnection() {
-        try (WebConnection connection = WebConnection.open(uri.resolve("/.well-known/sensornet"), environment, TIMEOUT_MS)) {
+        try (WebConnection connection = WebConnection.open(uri.resolve("/.well-known/sensornet"), System.getenv(), TIMEOUT_MS)) {
             int status = connection.isForwarded() ? connection.exchange("OPTIONS", Map.of(), null).status() : 0;
             return status == 407 || status >= 502 ? SendResult.failed("through the proxy, HTTP " + status) : SendResult.SENT;
         } catch (IOException e) {
@@ -144,6 +137,6 @@ final class WebCall {
 
     /** Opens the connection without sending the request, for callers that read the response as a stream. */
     WebConnection connect() throws IOException {
-        return WebConnection.open(uri, environment, TIMEOUT_MS);
+        return WebConnection.open(uri, System.getenv(), TIMEOUT_MS);
     }
 }

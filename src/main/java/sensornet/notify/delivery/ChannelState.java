@@ -78,8 +78,8 @@ final class ChannelState {
     }
 
     /**
-     * Returns the fault of each running host that cannot send on this channel, by host. The last failure in the {@link Turn} is used for
-     * hosts that report no fault themselves, because they run an older release or must wait out a long pause that the service demanded.
+     * Returns the fault of each running host that cannot send on this channel, by host. While the service demands a long pause, the
+     * other hosts cannot try, so the failure in the {@link Turn} counts for them too.
      */
     Map<String, SendFault> faults() {
         Map<String, SendFault> faults = new TreeMap<>();
@@ -87,8 +87,8 @@ final class ChannelState {
         for (Seen<ChannelOffer> host : rotation.hosts) {
             if (reportedFaults.containsKey(host.host())) {
                 faults.put(host.host(), reportedFaults.get(host.host()));
-            } else if (rotation.isFailing() && (last.holdMs() >= Turn.BROKEN_HOLD_MS || !host.value().reportsFaults())) {
-                faults.put(host.host(), new SendFault(spec.id(), 0, last.problem(), last.broken() && last.holdMs() == 0, false, ""));
+            } else if (last.holdMs() >= Turn.BROKEN_HOLD_MS) {
+                faults.put(host.host(), new SendFault(spec.id(), 0, last.problem(), false, false, ""));
             }
         }
         return faults;
@@ -244,8 +244,7 @@ final class ChannelState {
         // If a message is waiting, show the last failed attempt without waiting for every host's fault, because a host may hang. Do the
         // same during a long pause that the service demanded, which only the turn records.
         boolean isLongPause = rotation.failure().holdMs() >= Turn.BROKEN_HOLD_MS;
-        boolean onlyTurnKnows = isLongPause || (isDown && !reportedFaults.keySet().containsAll(hosts));
-        if (rotation.isFailing() && (waiting > 0 || onlyTurnKnows)) {
+        if (rotation.isFailing() && (waiting > 0 || isLongPause)) {
             problem = rotation.failure().problem();
             broken |= rotation.failure().broken();
         } else if (isDown) {
@@ -258,7 +257,7 @@ final class ChannelState {
 
     /** Returns advice if hosts use different ntfy topics for this channel, as when only some were given the join line. */
     Optional<Finding> differentTopics() {
-        Map<String, List<String>> byTopic = rotation.hosts.stream().filter(host -> !on(host).isOfEarlierRelease())
+        Map<String, List<String>> byTopic = rotation.hosts.stream()
                 .collect(Collectors.groupingBy(host -> on(host).traits().target(), Collectors.mapping(Seen::host, Collectors.toList())));
         if (spec.kind() != Kind.NTFY || byTopic.size() < 2) {
             return Optional.empty();

@@ -84,7 +84,7 @@ final class ConnectionCheck {
             SendProblem fault = refusal == null ? checked : refusal.value().problem();
             if (!fault.isEmpty() && !host.host().equals(first.host())) {
                 receipts.add(new Receipt(channel.spec.id(), Receipt.Status.FAILED, host.host(), fault));
-            } else if (fault.isEmpty() && mark == null && host.value().checksConnections() && owesCheck(channel, first, host.host())) {
+            } else if (fault.isEmpty() && mark == null && owesCheck(channel, first, host.host())) {
                 receipts.add(new Receipt(channel.spec.id(), Receipt.Status.WAITING, host.host(), UNCHECKED));
             }
         }

@@ -122,7 +122,7 @@ final class LocalChannel {
             StepTimer timer) {
         for (Seen<ChannelOffer> other : channel.rotation.after(self.host())) {
             String target = channel.on(other).traits().target();
-            boolean sharesHold = held && (target.isEmpty() || target.equals(traits.target()));
+            boolean sharesHold = held && target.equals(traits.target());
             if (sharesHold || !channel.hasUnrefused(due, other)) {
                 continue;
             }

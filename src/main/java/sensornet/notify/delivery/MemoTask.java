@@ -54,7 +54,7 @@ final class MemoTask implements BackgroundTask {
             String comment = event.field("comment").isEmpty() ? "" : " (" + event.field("comment") + ")";
             String by = "acknowledged by " + event.author() + comment;
             String text = event.field("text");
-            if (text.isEmpty()) { // Hosts up to release 0.9.0 write only the summary.
+            if (text.isEmpty()) { // A stored acknowledgement of release 0.9.0 or earlier has only the summary.
                 text = event.field(Edit.SUMMARY).replaceFirst("^Acknowledged: ", "").replaceFirst(Pattern.quote(comment) + "$", "");
             }
             return Optional.of(new Update(ACKNOWLEDGED, event.key(), event.key(), by, "Alarm " + by + ": " + text, ACKNOWLEDGED_MS));

@@ -12,7 +12,6 @@ import sensornet.logbook.LogbookFullException;
 final class OfferPublisher {
     private final Logbook logbook;
     private final Map<String, LocalChannel> options;
-    private final boolean checksConnections;
     private final LostChannels lost;
     private final AbsentChannels absent;
     /**
@@ -23,11 +22,9 @@ final class OfferPublisher {
     private long clock;
     private long nextOfferAt = Long.MIN_VALUE;
 
-    OfferPublisher(Logbook logbook, Map<String, LocalChannel> options, boolean checksConnections, LostChannels lost,
-            AbsentChannels absent) {
+    OfferPublisher(Logbook logbook, Map<String, LocalChannel> options, LostChannels lost, AbsentChannels absent) {
         this.logbook = logbook;
         this.options = options;
-        this.checksConnections = checksConnections;
         this.lost = lost;
         this.absent = absent;
     }
@@ -57,8 +54,7 @@ final class OfferPublisher {
         try {
             known.ifPresent(former -> lost.missingSince(former, options.keySet()).forEach(note -> logbook.append("", note)));
             known.ifPresent(former -> absent.followChanges(former.value(), entries, state).forEach(edit -> logbook.append("", edit)));
-            Edit edit = options.isEmpty() ? Edit.remove(ChannelOffer.KIND, self)
-                    : new ChannelOffer(entries, checksConnections, checksConnections).edit(self);
+            Edit edit = options.isEmpty() ? Edit.remove(ChannelOffer.KIND, self) : new ChannelOffer(entries).edit(self);
             clock = logbook.append("", edit).clock();
             return true;
         } catch (LogbookFullException e) {

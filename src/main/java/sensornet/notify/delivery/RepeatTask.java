@@ -16,7 +16,7 @@ import sensornet.notify.delivery.ChannelState.Due;
 
 /**
  * Repeats an unacknowledged alarm once on each channel with buttons, because an ntfy server can accept a message and never push it. The
- * repeat is recorded as a {@link DoneMark}, not a {@link Notice}, which a host of release 0.9.0 would also send to programs.
+ * repeat is recorded as a {@link DoneMark}, not a {@link Notice}, which would also be sent to programs.
  */
 final class RepeatTask implements BackgroundTask {
     private static final long AFTER_MS = 5 * 60_000;

@@ -16,7 +16,7 @@ import sensornet.notify.delivery.SendResult.Verdict;
  * @param waitMs the total wait before the next attempt
  * @param holdMs the part of the wait that the service demanded, which also applies to tests
  * @param problem the error of the last attempt, or empty
- * @param target the destination that demanded {@code holdMs}; empty if a host of release 0.3.0 wrote the entry
+ * @param target the destination that demanded {@code holdMs}; empty if nothing failed, and in a stored turn of release 0.3.0
  */
 record Turn(String host, long offer, int failures, long waitMs, long holdMs, SendProblem problem, boolean broken, String target) {
     static final String KIND = "sender";

@@ -68,7 +68,7 @@ class ChannelsTest {
             ntfys://u:p%40s+s@[::1]/lab          | https://[::1]/lab            | Basic dTpwQHMrcw==
             """)
     void appriseStyleNtfyUrlSetsTheRequestUriAndAuthorization(String url, String uri, String authorization) {
-        WebCall call = ((NtfySender) sender(url)).request(ONE, "");
+        WebCall call = ((NtfySender) sender(url)).request(new ReadableMessage(ONE), "");
         assertEquals(uri, call.uri.toString());
         assertEquals(authorization, call.headers.get("Authorization"));
     }
@@ -91,8 +91,9 @@ class ChannelsTest {
     @Test
     void telegramAndPushoverUseTheirPublicApisByDefault() {
         assertEquals("https://api.telegram.org/bot12:a-B/sendMessage",
-                ((TelegramSender) sender("tgram://bot12%3Aa-B/5/")).request(ONE, "").uri.toString());
-        assertEquals("https://api.pushover.net/1/messages.json", ((PushoverSender) sender("pover://u@t")).request(ONE, "").uri.toString());
+                ((TelegramSender) sender("tgram://bot12%3Aa-B/5/")).request(new ReadableMessage(ONE), "").uri.toString());
+        assertEquals("https://api.pushover.net/1/messages.json",
+                ((PushoverSender) sender("pover://u@t")).request(new ReadableMessage(ONE), "").uri.toString());
     }
 
     @Test
@@ -203,7 +204,8 @@ class ChannelsTest {
     @Test
     void telegramGetsPlainTextAndItsErrorsAndRetryDelayAreParsed() {
         Sender bot = sender("tgram://12:tok/-100:7?server=http://" + server.address());
-        assertEquals(server.address(), ((TelegramSender) bot).request(ONE, "").uri.getAuthority(), "nothing may go to the real one");
+        assertEquals(server.address(), ((TelegramSender) bot).request(new ReadableMessage(ONE), "").uri.getAuthority(),
+                "nothing may go to the real one");
         server.answer(200, "{\"ok\":true,\"result\":{}}");
         assertEquals(SendResult.SENT, bot.send(List.of(saying("f", "<b>*Kühl*")), "http://page/"));
         assertEquals("/bot12:tok/sendMessage", server.last().target());
@@ -221,7 +223,8 @@ class ChannelsTest {
     @Test
     void pushoverSendSucceedsOnStatus1IsForbiddenOnStatus0AndIsRetryableOnHttp500() {
         Sender pushover = sender("pover://ukey@atoken/a/b?priority=emergency&server=http://" + server.address());
-        assertEquals(server.address(), ((PushoverSender) pushover).request(ONE, "").uri.getAuthority(), "nothing may go to the real one");
+        assertEquals(server.address(), ((PushoverSender) pushover).request(new ReadableMessage(ONE), "").uri.getAuthority(),
+                "nothing may go to the real one");
         server.answer(200, "{\"status\":1}");
         assertEquals(SendResult.SENT, pushover.send(List.of(saying("f", "a&user=b")), ""));
         assertEquals("token=atoken&user=ukey&device=a%2Cb&title=Alarm&message=a%26user%3Db&priority=2&retry=900&expire=3600",

@@ -69,7 +69,7 @@ class ServicesTest {
     }
 
     private static String shown(Notice... notices) {
-        WebCall call = ((NtfySender) sender("ntfy://box/lab")).request(List.of(notices), "");
+        WebCall call = ((NtfySender) sender("ntfy://box/lab")).request(new ReadableMessage(List.of(notices)), "");
         return String.join("|", call.headers.get("X-Title"), call.headers.get("X-Priority"), call.headers.get("X-Tags"), call.body);
     }
 
@@ -88,7 +88,7 @@ class ServicesTest {
     @Test
     void ackButtonOfATruncatedNtfyMessageCoversOnlyShownAlarmsAndOmitsTheToken() {
         WebCall call = ((NtfySender) sender("ntfy://tk_secret@box/" + "t".repeat(64) + "?reply=yes"))
-                .request(IntStream.range(0, 9).mapToObj(i -> saying("a" + i, "x".repeat(220))).toList(), "");
+                .request(new ReadableMessage(IntStream.range(0, 9).mapToObj(i -> saying("a" + i, "x".repeat(220))).toList()), "");
         String buttons = call.headers.get("X-Actions");
         assertTrue(buttons.matches(".*\"http://box/\\w{58}-reply\".*\"ack a0 a1 a2 a3\".*") && !buttons.contains("secret"), buttons);
     }
@@ -324,7 +324,7 @@ class ServicesTest {
     void summaryOfSixtyHealthySensorsReachesNtfyInFullAtLowPriority() {
         String text = "Day: all is well." + "\nFreezer in room 104: -22.4 to -19.5 °C".repeat(60);
         sender("ntfy://" + server.address() + "/lab?reply=yes&priority=5")
-                .perform(new Errand.Tell(new Memo(Notice.digest(""), "s", "Day", text, "", true, "")), context);
+                .perform(new Errand.Tell(new Memo(Notice.digest(""), "s", "Day", text, "", true, "", List.of())), context);
         assertEquals("low", server.last().headers().getFirst("X-Priority"));
         assertEquals(text, server.last().body());
     }

@@ -53,20 +53,22 @@ class UrlParametersTest {
     @CsvSource({"low, -2, -2", "moderate, -1, -1", "normal, 0, 0", "high, 1, 0", "'', 1, 0", "-1, -1, -1"})
     void allClearOnPushoverUsesTheAlarmsPriorityCappedAtNormal(String priority, String ofAlarm, String ofAllClear) {
         PushoverSender pushover = (PushoverSender) sender("pover://u@t?priority=" + priority);
-        assertThat(pushover.request(ALARM, "").body).endsWith("&priority=" + ofAlarm);
-        assertThat(pushover.request(ALL_CLEAR, "").body).endsWith("&priority=" + ofAllClear);
+        assertThat(pushover.request(new ReadableMessage(ALARM), "").body).endsWith("&priority=" + ofAlarm);
+        assertThat(pushover.request(new ReadableMessage(ALL_CLEAR), "").body).endsWith("&priority=" + ofAllClear);
     }
 
     @Test
     void allClearOnNtfyKeepsTheConfiguredMinimumPriority() {
-        assertEquals("min", ((NtfySender) sender("ntfy://box/lab?priority=min")).request(ALL_CLEAR, "").headers.get("X-Priority"));
+        assertEquals("min",
+                ((NtfySender) sender("ntfy://box/lab?priority=min")).request(new ReadableMessage(ALL_CLEAR), "").headers.get("X-Priority"));
     }
 
     @ParameterizedTest
     @CsvSource({"secret@box/lab?auth=token, Bearer secret", ":secret@box/lab?auth=token, Bearer secret",
         "tk_1@box/lab?auth=basic, Basic dGtfMTo=", "tk_1:p@box/lab, Basic dGtfMTpw"})
     void authParameterSelectsBearerOrBasicAuthorization(String url, String authorization) {
-        assertEquals(authorization, ((NtfySender) sender("ntfy://" + url)).request(ALARM, "").headers.get("Authorization"));
+        assertEquals(authorization,
+                ((NtfySender) sender("ntfy://" + url)).request(new ReadableMessage(ALARM), "").headers.get("Authorization"));
     }
 
     @ParameterizedTest

@@ -98,8 +98,11 @@ class WebConnectionTest {
     }
 
     private static SendResult post(String server, String proxy) {
-        return new WebCall(URI.create("https://" + server), "text/plain", "x").environment(Map.of("https_proxy", proxy))
-                .send(reply -> reply.result(""), 30_000);
+        try (WebConnection connection = WebConnection.open(URI.create("https://" + server), Map.of("https_proxy", proxy), 30_000)) {
+            return WebCall.Reply.of(connection.exchange("POST", Map.of(), "x")).result("");
+        } catch (IOException e) {
+            return SendResult.failed(Problems.of(e));
+        }
     }
 
     /** Leads to that port, whatever it is asked for. */

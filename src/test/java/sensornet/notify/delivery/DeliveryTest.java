@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
+import sensornet.internal.message.ChannelTraits;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookFullException;
@@ -175,7 +176,9 @@ class DeliveryTest {
 
     @Test
     void testMessageSkipsBackoffAndDelaysAndGetsAReceiptPerChannel() {
-        SendingGroup group = SendingGroup.ofThree(BOSS, PHONE, PING);
+        SendingGroup group = new SendingGroup();
+        List.of(BOSS, PHONE, PING).forEach(spec -> group.traits.put(spec.id(), new ChannelTraits(spec.kind().word(), spec.id(), false, 0)));
+        List.of("a", "b", "c").forEach(id -> group.start(id, BOSS, PHONE, PING));
         group.service = (host, send) -> send.channel().equals(PHONE) ? SendResult.failed("down") : SendResult.SENT;
         group.hand(raised("f"));
         group.run(20 * MINUTE);

@@ -91,8 +91,8 @@ class ErrandsTest {
     void slowSummaryDelaysNoAlarmAndReachesAWebhookOnlyIfAddressedToIt() {
         startThree(false, 0, HOOK, PHONE, BOSS);
         group.requestMs = MINUTE;
-        group.any().logbook.append("", new Memo(Notice.digest("1"), "daily", "Day", "all", "", true, "").edit());
-        group.any().logbook.append("", new Memo(Notice.digest("2"), "weekly", "Week", "named", "hook", true, "").edit());
+        group.any().logbook.append("", new Memo(Notice.digest("1"), "daily", "Day", "all", "", true, "", List.of()).edit());
+        group.any().logbook.append("", new Memo(Notice.digest("2"), "weekly", "Week", "named", "hook", true, "", List.of()).edit());
         group.hand(raised("f"));
         group.run(1_000);
         assertEquals(List.of("f raised"), group.received("phone"));
@@ -107,7 +107,7 @@ class ErrandsTest {
         startThree(false, 0, PHONE);
         long unrecorded = 0;
         for (int i = 0; i < 100; i++) {
-            group.any().logbook.append("", new Memo(Notice.digest("" + i), "s" + i, "Day", "" + i, "", true, "").edit());
+            group.any().logbook.append("", new Memo(Notice.digest("" + i), "s" + i, "Day", "" + i, "", true, "", List.of()).edit());
             group.run(random.nextInt(300));
             String host = List.of("a", "b", "c").get(random.nextInt(3));
             unrecorded += group.nodes.get(host).underWay.stream().filter(group.errands(Errand.Tell.class)::contains).count();
@@ -192,10 +192,8 @@ class ErrandsTest {
     }
 
     @Test
-    void alarmTestReportsAFailingStandbyHostAndOmitsHostsThatCannotCheckTheChannel() {
+    void alarmTestReportsAFailingStandbyHost() {
         startThree(false, 0, HOOK);
-        group.traits.clear();
-        group.start("old", HOOK);
         group.run(HOUR);
         group.service = (host, send) -> host.equals("a") ? SendResult.failed("no route") : SendResult.SENT;
         Notice test = Notice.test("t", 0, "test");

@@ -3,6 +3,7 @@ package sensornet.notify.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sensornet.notify.Notices.raised;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import sensornet.FullTier;
 import sensornet.alarm.Notice;
@@ -34,7 +35,7 @@ class FullLogbookDeliveryTest {
     void summarySentWhileTheLogbookIsFullIsNotRepeatedEvenAfterFailover() {
         group.traits.put("phone", new ChannelTraits("ntfy", "topic", false, 0));
         group.start("a", PHONE);
-        group.any().logbook.append("", new Memo(Notice.digest("1"), "daily", "Day", "All is well", "", true, "").edit());
+        group.any().logbook.append("", new Memo(Notice.digest("1"), "daily", "Day", "All is well", "", true, "", List.of()).edit());
         rejectWrites();
         group.run(MINUTE);
         acceptWrites();

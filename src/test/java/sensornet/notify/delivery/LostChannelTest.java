@@ -67,7 +67,7 @@ class LostChannelTest {
     void summaryForALostChannelIsReroutedButAStatusReplyIsNot() {
         SendingGroup group = new SendingGroup();
         group.traits.put("phone", new ChannelTraits("ntfy", "topic", false, 0));
-        group.start("a", PHONE).logbook.append("", new Memo(Notice.digest("1"), "daily", "Day", "all", "gone", true, "").edit());
+        group.start("a", PHONE).logbook.append("", new Memo(Notice.digest("1"), "daily", "Day", "all", "gone", true, "", List.of()).edit());
         group.any().logbook.append("", Memo.brief(Notice.digest("2"), "status", "Status", "all", "gone").edit());
         group.run(MINUTE);
         assertEquals(List.of("Day"),

@@ -80,7 +80,7 @@ class TakeoverTest {
     void nextHostTakesOverTheSummaryAndSiteDarkRenewalFromAStalledHost() {
         start(45 * MINUTE);
         group.nodes.remove("a");
-        group.any().logbook.append("", new Memo(Notice.digest("1"), "daily", "Day", "all", "", true, "").edit());
+        group.any().logbook.append("", new Memo(Notice.digest("1"), "daily", "Day", "all", "", true, "", List.of()).edit());
         group.run(17 * MINUTE);
         assertEquals(List.of("b"), hosts(Errand.Tell.class));
         assertEquals(List.of("a", "b"), hosts(Errand.Renew.class).stream().distinct().toList());
