@@ -17,6 +17,7 @@ import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.notify.delivery.ChannelSpec.Kind;
+import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 import sensornet.notify.delivery.SendResult.Verdict;
 
@@ -115,10 +116,6 @@ final class PushoverSender extends ReadableSender {
         return new ChannelTraits(kind().word(), ChannelUrl.fingerprint(destination() + " " + token + " " + uri), false, 0);
     }
 
-    WebCall request(List<Notice> notices, String link) {
-        return request(new ReadableMessage(notices), link);
-    }
-
     /** Returns the configured priority for an urgent message. Other messages are capped at NORMAL, or MODERATE if they are quiet. */
     private int priorityOf(ReadableMessage message) {
         if (message.isUrgent()) {
@@ -127,7 +124,7 @@ final class PushoverSender extends ReadableSender {
         return Math.min(priority, message.isQuiet() ? MODERATE : NORMAL);
     }
 
-    private WebCall request(ReadableMessage message, String link) {
+    WebCall request(ReadableMessage message, String link) {
         int level = priorityOf(message);
         Map<String, String> form = new LinkedHashMap<>();
         form.put("token", token);
@@ -208,7 +205,7 @@ final class PushoverSender extends ReadableSender {
         if (reply.status() == 200 && YES.equals(status)) {
             return accepted.apply(json);
         }
-        String problem = reply.problem(detail(json, reply.status()));
+        SendProblem problem = reply.problem(detail(json, reply.status()));
         boolean invalid = reply.status() / 100 == 4 || (reply.status() == 200 && status != null);
         return invalid ? SendResult.forbidden(problem) : SendResult.failed(problem, reply.retryAfterMs());
     }

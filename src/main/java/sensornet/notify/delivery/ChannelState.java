@@ -78,8 +78,8 @@ final class ChannelState {
     }
 
     /**
-     * Returns the fault of each running host that cannot send on this channel, by host. The last failure in the {@link Turn} is used for
-     * hosts that report no fault themselves, because they run an older release or must wait out a long pause that the service demanded.
+     * Returns the fault of each running host that cannot send on this channel, by host. While the service demands a long pause, the
+     * other hosts cannot try, so the failure in the {@link Turn} counts for them too.
      */
     Map<String, SendFault> faults() {
         Map<String, SendFault> faults = new TreeMap<>();
@@ -87,8 +87,8 @@ final class ChannelState {
         for (Seen<ChannelOffer> host : rotation.hosts) {
             if (reportedFaults.containsKey(host.host())) {
                 faults.put(host.host(), reportedFaults.get(host.host()));
-            } else if (rotation.isFailing() && (last.holdMs() >= Turn.BROKEN_HOLD_MS || !host.value().reportsFaults())) {
-                faults.put(host.host(), new SendFault(spec.id(), 0, last.problem(), last.broken() && last.holdMs() == 0, false, ""));
+            } else if (last.holdMs() >= Turn.BROKEN_HOLD_MS) {
+                faults.put(host.host(), new SendFault(spec.id(), 0, last.problem(), false, false, ""));
             }
         }
         return faults;
@@ -235,21 +235,21 @@ final class ChannelState {
 
     /** @param taskFailure the failure of a background task, or null. A failure to send alarms is shown in preference to it */
     ChannelHealth health(int waiting, Turn taskFailure, boolean isBeingChecked, long darkMs) {
-        Map<String, String> faults = new TreeMap<>();
+        Map<String, SendProblem> faults = new TreeMap<>();
         faults().forEach((host, fault) -> faults.put(host, fault.problem()));
         List<String> hosts = rotation.hosts.stream().map(Seen::host).sorted().toList();
         boolean isDown = isRunning() && faults.size() == hosts.size();
-        String problem = taskFailure == null ? "" : taskFailure.problem();
+        SendProblem problem = taskFailure == null ? SendProblem.NONE : taskFailure.problem();
         boolean broken = failsEverywhere(SendFault::isRefusal) || (taskFailure != null && taskFailure.holdMs() >= Turn.BROKEN_HOLD_MS);
         // If a message is waiting, show the last failed attempt without waiting for every host's fault, because a host may hang. Do the
         // same during a long pause that the service demanded, which only the turn records.
         boolean isLongPause = rotation.failure().holdMs() >= Turn.BROKEN_HOLD_MS;
-        boolean onlyTurnKnows = isLongPause || (isDown && !reportedFaults.keySet().containsAll(hosts));
-        if (rotation.isFailing() && (waiting > 0 || onlyTurnKnows)) {
+        if (rotation.isFailing() && (waiting > 0 || isLongPause)) {
             problem = rotation.failure().problem();
             broken |= rotation.failure().broken();
         } else if (isDown) {
-            problem = "on " + hosts.get(0) + ", " + faults.get(hosts.get(0));
+            SendProblem first = faults.get(hosts.get(0));
+            problem = SendProblem.of(first.reason(), "on " + hosts.get(0) + ", " + first);
         }
         return new ChannelHealth(spec.id(), traits.service(), spec.kind() == Kind.PING ? 0 : spec.delayMs(), hosts, waiting, problem,
                 broken, darkMs, faults, isBeingChecked, traits.hasButtons(), isPerson ? spec.name() : "");
@@ -257,7 +257,7 @@ final class ChannelState {
 
     /** Returns advice if hosts use different ntfy topics for this channel, as when only some were given the join line. */
     Optional<Finding> differentTopics() {
-        Map<String, List<String>> byTopic = rotation.hosts.stream().filter(host -> !on(host).isOfEarlierRelease())
+        Map<String, List<String>> byTopic = rotation.hosts.stream()
                 .collect(Collectors.groupingBy(host -> on(host).traits().target(), Collectors.mapping(Seen::host, Collectors.toList())));
         if (spec.kind() != Kind.NTFY || byTopic.size() < 2) {
             return Optional.empty();
@@ -273,9 +273,9 @@ final class ChannelState {
     Receipt receipt(Notice notice) {
         Seen<SendRecord> sender = sent.get(notice.key());
         if (sender != null) {
-            return new Receipt(spec.id(), Receipt.Status.SENT, sender.host(), "");
+            return new Receipt(spec.id(), Receipt.Status.SENT, sender.host(), SendProblem.NONE);
         }
-        Receipt receipt = new Receipt(spec.id(), Receipt.Status.FAILED, "", "no running host has this channel");
+        Receipt receipt = new Receipt(spec.id(), Receipt.Status.FAILED, "", SendProblem.of("no running host has this channel"));
         for (Seen<ChannelOffer> host : rotation.hosts) {
             Seen<SendRecord> refusal = refusal(notice, host);
             if (refusal == null) {

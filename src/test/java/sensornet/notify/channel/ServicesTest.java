@@ -42,6 +42,7 @@ import sensornet.internal.message.Memo;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.notify.ErrandContext;
 import sensornet.notify.StandIn;
+import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
 import sensornet.notify.delivery.SendResult.Verdict;
 
@@ -68,7 +69,7 @@ class ServicesTest {
     }
 
     private static String shown(Notice... notices) {
-        WebCall call = ((NtfySender) sender("ntfy://box/lab")).request(List.of(notices), "");
+        WebCall call = ((NtfySender) sender("ntfy://box/lab")).request(new ReadableMessage(List.of(notices)), "");
         return String.join("|", call.headers.get("X-Title"), call.headers.get("X-Priority"), call.headers.get("X-Tags"), call.body);
     }
 
@@ -87,7 +88,7 @@ class ServicesTest {
     @Test
     void ackButtonOfATruncatedNtfyMessageCoversOnlyShownAlarmsAndOmitsTheToken() {
         WebCall call = ((NtfySender) sender("ntfy://tk_secret@box/" + "t".repeat(64) + "?reply=yes"))
-                .request(IntStream.range(0, 9).mapToObj(i -> saying("a" + i, "x".repeat(220))).toList(), "");
+                .request(new ReadableMessage(IntStream.range(0, 9).mapToObj(i -> saying("a" + i, "x".repeat(220))).toList()), "");
         String buttons = call.headers.get("X-Actions");
         assertTrue(buttons.matches(".*\"http://box/\\w{58}-reply\".*\"ack a0 a1 a2 a3\".*") && !buttons.contains("secret"), buttons);
     }
@@ -157,7 +158,7 @@ class ServicesTest {
         server.answer(200, "{\"id\":\"x\"}");
         Sender ntfy = sender("ntfy://" + server.address() + "/lab?dark=30s");
         for (int i = 0; i < 2; i++) {
-            assertThat(ntfy.perform(new Errand.Renew(null, 30_000), context).problem()).contains("update ntfy");
+            assertThat(ntfy.perform(new Errand.Renew(null, 30_000), context).problem().text()).contains("update ntfy");
         }
         assertEquals(List.of("/lab-probe"), server.requests().stream().map(StandIn.Got::target).toList());
     }
@@ -172,7 +173,7 @@ class ServicesTest {
         assertEquals(List.of("/api/webhooks/1/t", "/bot1:t/sendChatAction?chat_id=7&action=typing", "/1/users/validate.json"),
                 server.requests().stream().map(StandIn.Got::target).toList());
         server.close();
-        senders.forEach(each -> assertEquals("the server cannot be reached", each.perform(prove, context).problem()));
+        senders.forEach(each -> assertEquals(SendProblem.UNREACHABLE, each.perform(prove, context).problem()));
 
         assumeTrue(File.separatorChar == '/', "a command is proved only with a POSIX shell");
         Path rang = directory.resolve("has rung");
@@ -180,9 +181,9 @@ class ServicesTest {
             assertEquals(SendResult.SENT, sender("run:" + command.formatted(rang)).perform(prove, context), command);
         }
         assertFalse(Files.exists(rang));
-        assertThat(sender("text:LC_ALL=C.UTF-8 no-such-modem on").perform(prove, context).problem()).contains("not found");
-        assertThat(sender("run:no-such-siren on").perform(prove, context).problem()).contains("not found");
-        assertThat(sender("run:'" + Files.createFile(rang) + "'").perform(prove, context).problem()).contains("not executable");
+        assertThat(sender("text:LC_ALL=C.UTF-8 no-such-modem on").perform(prove, context).problem().text()).contains("not found");
+        assertThat(sender("run:no-such-siren on").perform(prove, context).problem().text()).contains("not found");
+        assertThat(sender("run:'" + Files.createFile(rang) + "'").perform(prove, context).problem().text()).contains("not executable");
     }
 
     @ParameterizedTest
@@ -253,7 +254,7 @@ class ServicesTest {
     @Test
     void errorForAMigratedTelegramChatNamesTheNewChatId() {
         server.answer(400, "{\"ok\":false,\"description\":\"upgraded\",\"parameters\":{\"migrate_to_chat_id\":-1001234567890}}");
-        assertThat(relayed("tgram://1:tok/2").send(ONE, "").problem()).contains("chat id -1001234567890");
+        assertThat(relayed("tgram://1:tok/2").send(ONE, "").problem().text()).contains("chat id -1001234567890");
     }
 
     @Test
@@ -323,7 +324,7 @@ class ServicesTest {
     void summaryOfSixtyHealthySensorsReachesNtfyInFullAtLowPriority() {
         String text = "Day: all is well." + "\nFreezer in room 104: -22.4 to -19.5 °C".repeat(60);
         sender("ntfy://" + server.address() + "/lab?reply=yes&priority=5")
-                .perform(new Errand.Tell(new Memo(Notice.digest(""), "s", "Day", text, "", true, "")), context);
+                .perform(new Errand.Tell(new Memo(Notice.digest(""), "s", "Day", text, "", true, "", List.of())), context);
         assertEquals("low", server.last().headers().getFirst("X-Priority"));
         assertEquals(text, server.last().body());
     }

@@ -91,8 +91,8 @@ class ErrandsTest {
     void slowSummaryDelaysNoAlarmAndReachesAWebhookOnlyIfAddressedToIt() {
         startThree(false, 0, HOOK, PHONE, BOSS);
         group.requestMs = MINUTE;
-        group.any().logbook.append("", new Memo(Notice.digest("1"), "daily", "Day", "all", "", true, "").edit());
-        group.any().logbook.append("", new Memo(Notice.digest("2"), "weekly", "Week", "named", "hook", true, "").edit());
+        group.any().logbook.append("", new Memo(Notice.digest("1"), "daily", "Day", "all", "", true, "", List.of()).edit());
+        group.any().logbook.append("", new Memo(Notice.digest("2"), "weekly", "Week", "named", "hook", true, "", List.of()).edit());
         group.hand(raised("f"));
         group.run(1_000);
         assertEquals(List.of("f raised"), group.received("phone"));
@@ -107,7 +107,7 @@ class ErrandsTest {
         startThree(false, 0, PHONE);
         long unrecorded = 0;
         for (int i = 0; i < 100; i++) {
-            group.any().logbook.append("", new Memo(Notice.digest("" + i), "s" + i, "Day", "" + i, "", true, "").edit());
+            group.any().logbook.append("", new Memo(Notice.digest("" + i), "s" + i, "Day", "" + i, "", true, "", List.of()).edit());
             group.run(random.nextInt(300));
             String host = List.of("a", "b", "c").get(random.nextInt(3));
             unrecorded += group.nodes.get(host).underWay.stream().filter(group.errands(Errand.Tell.class)::contains).count();
@@ -192,10 +192,8 @@ class ErrandsTest {
     }
 
     @Test
-    void alarmTestReportsAFailingStandbyHostAndOmitsHostsThatCannotCheckTheChannel() {
+    void alarmTestReportsAFailingStandbyHost() {
         startThree(false, 0, HOOK);
-        group.traits.clear();
-        group.start("old", HOOK);
         group.run(HOUR);
         group.service = (host, send) -> host.equals("a") ? SendResult.failed("no route") : SendResult.SENT;
         Notice test = Notice.test("t", 0, "test");
@@ -204,8 +202,8 @@ class ErrandsTest {
         assertEquals(List.of("SENT c", "WAITING b", "WAITING a"),
                 group.any().state.receipts(test.key()).stream().map(receipt -> receipt.status() + " " + receipt.host()).toList());
         group.run(group.requestMs);
-        assertEquals(List.of(new Receipt("hook", Receipt.Status.SENT, "c", ""),
-                new Receipt("hook", Receipt.Status.FAILED, "a", "no route")), group.any().state.receipts(test.key()));
+        assertEquals(List.of(new Receipt("hook", Receipt.Status.SENT, "c", SendProblem.NONE),
+                new Receipt("hook", Receipt.Status.FAILED, "a", SendProblem.of("no route"))), group.any().state.receipts(test.key()));
         assertEquals(1, findings("a").size());
         group.run(HOUR);
         assertEquals(List.of("test"), group.received("hook"));
@@ -244,7 +242,7 @@ class ErrandsTest {
     void passingConnectionCheckDoesNotClearTheFindingOfARefusedMessage() {
         startThree(false, 0, HOOK);
         assertEquals(List.of("host c cannot reach channel hook (HTTP 404)"),
-                afterMessage(raised("f"), "c", SendResult.refused("HTTP 404")));
+                afterMessage(raised("f"), "c", SendResult.refused(SendProblem.parse("HTTP 404"))));
         assertEquals(1, afterMessage(Notice.test("t", 0, "test"), "", SendResult.SENT).size());
         assertEquals(List.of(), afterMessage(raised("g"), "ab", SendResult.failed("HTTP 503")));
         assertEquals(List.of(), findings("b"), "a blip");
@@ -260,7 +258,7 @@ class ErrandsTest {
     @Test
     void webhookThatRefusedAllHostsLeavesNoFindingOnceItIsFixed() {
         startThree(false, 0, HOOK);
-        afterMessage(raised("f"), "abc", SendResult.refused("HTTP 404"));
+        afterMessage(raised("f"), "abc", SendResult.refused(SendProblem.parse("HTTP 404")));
         assertThat(findings("a")).isNotEmpty();
         afterMessage(cleared("f"), "", SendResult.SENT);
         List.of("a", "b", "c").forEach(host -> assertEquals(List.of(), findings(host)));
