@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import sensornet.alarm.Notice;
 import sensornet.notify.channel.ChannelOption;
 import sensornet.notify.channel.MailLogin;
@@ -35,16 +34,15 @@ public record NotifySettings(List<Destination> destinations) {
      * Parses the values of {@code --notify} and {@code --ping}.
      *
      * @param ping the ping URL, or null if there is none
-     * @param durations parses the value of {@code after=}
      * @throws IllegalArgumentException if an option is invalid; the message is one line and contains no secret
      */
-    public static NotifySettings parse(List<String> notify, String ping, Duration pingInterval, Function<String, Duration> durations) {
+    public static NotifySettings parse(List<String> notify, String ping, Duration pingInterval) {
         // Sorting makes hosts agree on the ids of a name's destinations (anna, anna#2), whatever the order of their options.
         Map<String, Destination> sorted = new TreeMap<>();
         Map<List<?>, MailLogin> logins = new HashMap<>();
         for (String text : notify) {
             ChannelOption option = ChannelOption.parse(text, logins);
-            long afterMs = option.afterMs(durations);
+            long afterMs = option.afterMs();
             for (Sender sender : option.senders()) {
                 String identity = sender.kind() + " " + sender.destination() + " " + afterMs;
                 // A chat given by its https:// URL keeps the name "webhook", because existing rules may refer to that name.

@@ -52,7 +52,7 @@ final class AlarmGroup {
     final List<Notice> received = new ArrayList<>();
     final List<Delivery.Send> sends = new ArrayList<>();
     List<ChannelSpec> channels = List.of(ChannelSpec.of("ops", ChannelSpec.Kind.WEBHOOK, 0));
-    SensorNames names = SensorNames.IDS;
+    SensorNames names = new SensorNames() { };
     /** Gives a host its names, which may follow its logbook. */
     Function<Logbook, SensorNames> namesIn = logbook -> names;
     ImportedRows imported = ImportedRows.NONE;

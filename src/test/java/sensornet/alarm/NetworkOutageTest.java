@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.notify.Notices;
 import sensornet.notify.delivery.ChannelSpec;
 
 /** What people read when running hosts lose each other. */
@@ -50,7 +51,7 @@ class NetworkOutageTest extends OutageScenario {
     @ValueSource(doubles = {1, 0.1})
     void routerOutageSendsTheOwnerOneSummaryAndTheWebhookEveryAlarm(double quotaLeft) {
         g.quotaLeft = quotaLeft;
-        g.member("a").logbook.append("", Notice.test("makes the sender ask for the quota", 0, "A test").edit());
+        g.member("a").logbook.append("", Notices.test("makes the sender ask for the quota", 0, "A test").edit());
         g.run(SECOND);
         Stream.of(OWNER, DEPUTY, WEBHOOK).forEach(phones::read);
         switchRouterOff();

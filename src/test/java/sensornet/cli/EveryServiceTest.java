@@ -89,7 +89,7 @@ class EveryServiceTest {
         assertFalse(receivers.isEmpty(), "no example chooses its receiver by " + SECRET);
         for (String url : receivers) {
             List<String> both = List.of(url, url.replace(SECRET, "zebra"));
-            assertEquals(2, NotifySettings.parse(both, null, Duration.ofMinutes(1), Duration::parse).destinations().size(),
+            assertEquals(2, NotifySettings.parse(both, null, Duration.ofMinutes(1)).destinations().size(),
                     "destination() has to tell these apart: " + both);
         }
     }

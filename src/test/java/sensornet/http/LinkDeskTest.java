@@ -17,7 +17,7 @@ class LinkDeskTest {
 
     private final MemoryLogbooks logbooks = new MemoryLogbooks(() -> 0);
     private final Logbook logbook = logbooks.host("a");
-    private final LinkDesk desk = new LinkDesk(logbook, List.of(KEY), List::of, () -> List.of("failed"));
+    private final LinkDesk desk = new LinkDesk(logbook, List.of(KEY), () -> List.of("failed"));
 
     private void apply(List<Edit> edits) {
         logbook.append("maria", edits, outcome -> { });
@@ -45,7 +45,7 @@ class LinkDeskTest {
     @Test
     void linkThatChangedWithTheKeyIsNotCalledTheExistingOne() {
         apply(desk.add("Anna").edits());
-        LinkDesk withNewKey = new LinkDesk(logbook, List.of(GroupKey.random()), List::of, List::of);
+        LinkDesk withNewKey = new LinkDesk(logbook, List.of(GroupKey.random()), List::of);
         assertEquals("This is the link for Anna.", withNewKey.add("anna").text());
     }
 

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import sensornet.base.text.DurationText;
 
 /**
  * Fuzz target: a value of {@code --notify} or {@code --ping}, or a person's name or delay. It is taken, or refused with one line. Nothing
@@ -37,7 +36,7 @@ public final class ChannelUrlFuzz {
 
     private static void assertParsedOrRefusedInOneLine(List<String> notify, String ping) {
         try {
-            NotifySettings settings = NotifySettings.parse(notify, ping, Duration.ofMinutes(1), DurationText::parse);
+            NotifySettings settings = NotifySettings.parse(notify, ping, Duration.ofMinutes(1));
             if (settings.specs().isEmpty() || !settings.specs().stream().allMatch(spec -> spec.id().matches("\\S{1,80}"))) {
                 throw new AssertionError("taken as " + settings.specs());
             }

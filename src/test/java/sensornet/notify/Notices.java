@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import sensornet.alarm.Notice;
 import sensornet.alarm.Notice.State;
-import sensornet.base.text.DurationText;
 import sensornet.notify.channel.Sender;
 
 /** Messages and channels for tests. */
@@ -45,10 +44,15 @@ public final class Notices {
     }
 
     public static NotifySettings settings(String... notify) {
-        return NotifySettings.parse(List.of(notify), null, Duration.ofMinutes(1), DurationText::parse);
+        return NotifySettings.parse(List.of(notify), null, Duration.ofMinutes(1));
     }
 
     public static Sender sender(String url) {
         return settings(url).destinations().get(0).sender();
+    }
+
+    /** Returns a test message for all channels. */
+    public static Notice test(String id, long now, String text) {
+        return new Notice(id, Notice.State.TEST, 0, "", "", "", null, now, text, "");
     }
 }

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import sensornet.base.Threads;
-import sensornet.base.text.DurationText;
 import sensornet.internal.health.Finding;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.notify.delivery.SendProblem;
@@ -62,7 +61,7 @@ class NotifierTest {
     }
 
     private Notifier notifier(String host, String ping, String... notify) {
-        Notifier notifier = new Notifier(NotifySettings.parse(List.of(notify), ping, Duration.ofMillis(50), DurationText::parse),
+        Notifier notifier = new Notifier(NotifySettings.parse(List.of(notify), ping, Duration.ofMillis(50)),
                 logbooks.host(host), alarm -> false, () -> "", () -> true, new MockSite());
         notifier.start();
         return notifier;

@@ -154,7 +154,8 @@ class RealServersIT {
             context.ringing.put("a1", context.label("1", ""));
             phone.tell(List.of(Notices.cleared("2")), context);
             String summary = "Day\nOpen: Freezer 1 is at -5 °C" + "\nFreezer 3: -22 to -19.5 °C".repeat(498);
-            phone.perform(new Errand.Tell(new Memo(Notice.digest(""), "s", "Day", summary, "", true, "", List.of("", "Freezer 1"))), context);
+            phone.perform(new Errand.Tell(new Memo(Notice.digest(""), "s", "Day", summary, "", true, "", List.of("", "Freezer 1"))),
+                    context);
             phone.tell(List.of(Notices.cleared("2"), raised("1")), context);
             for (String message : get(ntfy.address(), "/lab/json?poll=1").split("\n")) {
                 assertTrue(message.getBytes(UTF_8).length < 1_750, message); // with the server's own fields; a push holds it twice

@@ -2,7 +2,6 @@ package sensornet.cli.setup;
 
 import java.time.Duration;
 import java.util.List;
-import sensornet.base.text.DurationText;
 import sensornet.cli.Opt;
 import sensornet.notify.NotifySettings;
 import sensornet.notify.NotifySettings.Destination;
@@ -15,7 +14,7 @@ final class HostChannels {
     /** Returns the destinations of one {@code --notify} value, or an empty list if the value is invalid. */
     static List<Destination> destinations(String channel) {
         try {
-            return NotifySettings.parse(List.of(channel), null, Duration.ofMinutes(1), DurationText::parse).destinations();
+            return NotifySettings.parse(List.of(channel), null, Duration.ofMinutes(1)).destinations();
         } catch (IllegalArgumentException e) {
             return List.of();
         }

@@ -19,12 +19,8 @@ public record FormerIds(Predicate<String> recorded, String first, Function<Strin
     /** An instance with no recorded sensors, for a source that has no history. */
     public static final FormerIds NONE = new FormerIds(id -> false, null);
 
-    public FormerIds(Predicate<String> recorded, String first, Function<String, Set<String>> columns) {
-        this(recorded, first, columns, id -> Set.of());
-    }
-
     public FormerIds(Predicate<String> recorded, String first) {
-        this(recorded, first, id -> Set.of());
+        this(recorded, first, id -> Set.of(), id -> Set.of());
     }
 
     /** Returns an instance that looks up sensors in the given data directory. */

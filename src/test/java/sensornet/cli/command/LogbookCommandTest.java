@@ -29,6 +29,7 @@ import sensornet.json.JsonReader;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
+import sensornet.notify.Notices;
 
 /** The route and the command together. */
 class LogbookCommandTest {
@@ -85,7 +86,7 @@ class LogbookCommandTest {
         logbook.append("", Edit.remove("alarm.raised", "x"));
         logbook.append("", Edit.remove(Notice.KIND, raised.key()));
         logbook.append("", Edit.remove(Notice.KIND, "y", Map.of(Edit.SUMMARY, "given up")));
-        logbook.append("", Notice.test("t", 0, "a test").edit());
+        logbook.append("", Notices.test("t", 0, "a test").edit());
         assertEquals(List.of("f is at 2", "ops: on a, 503", "ops: on b, 503", "ops: ", "ops: on a, 503", "given up", "a test"),
                 print(get(""), false).lines().map(line -> line.substring(61)).toList());
         assertEquals(12, ((List<?>) JsonReader.read(print(get(""), true))).size());

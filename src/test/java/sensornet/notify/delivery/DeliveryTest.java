@@ -19,6 +19,7 @@ import sensornet.internal.message.ChannelTraits;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookFullException;
+import sensornet.notify.Notices;
 import sensornet.notify.Receipt;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 
@@ -85,7 +86,7 @@ class DeliveryTest {
         group.hand(raised("f"));
         group.run(100);
         group.kill("b");
-        group.hand(Notice.test("t", 0, "test"));
+        group.hand(Notices.test("t", 0, "test"));
         group.run(MINUTE);
         assertEquals(List.of(0L, 30_050L, 30_100L), group.tries.stream().map(SendingGroup.Try::at).toList());
     }
@@ -182,7 +183,7 @@ class DeliveryTest {
         group.service = (host, send) -> send.channel().equals(PHONE) ? SendResult.failed("down") : SendResult.SENT;
         group.hand(raised("f"));
         group.run(20 * MINUTE);
-        Notice test = Notice.test("t", 0, "test");
+        Notice test = Notices.test("t", 0, "test");
         group.hand(test);
         assertEquals(Receipt.Status.WAITING, group.any().state.receipts(test.key()).get(1).status());
         group.run(200);
@@ -213,7 +214,7 @@ class DeliveryTest {
         group.service = (host, send) -> send.channel().equals(PHONE) ? SendResult.forbidden(SendProblem.of("no")) : SendResult.SENT;
         group.start("d", ChannelSpec.of("gone", Kind.MAIL, 0));
         group.kill("d");
-        group.hand(raised("f"), cleared("f"), Notice.test("t", 0, "test"));
+        group.hand(raised("f"), cleared("f"), Notices.test("t", 0, "test"));
         group.run(8 * DAY);
         assertEquals(List.of(), group.any().logbook.all(Notice.KIND));
         assertEquals(List.of(), group.any().logbook.all(SendRecord.KIND));

@@ -20,6 +20,7 @@ import sensornet.internal.message.Errand;
 import sensornet.internal.message.Memo;
 import sensornet.internal.message.ServiceAnswer;
 import sensornet.logbook.Edit;
+import sensornet.notify.Notices;
 import sensornet.notify.Receipt;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.Delivery.Send;
@@ -196,7 +197,7 @@ class ErrandsTest {
         startThree(false, 0, HOOK);
         group.run(HOUR);
         group.service = (host, send) -> host.equals("a") ? SendResult.failed("no route") : SendResult.SENT;
-        Notice test = Notice.test("t", 0, "test");
+        Notice test = Notices.test("t", 0, "test");
         group.hand(test);
         group.run(group.requestMs);
         assertEquals(List.of("SENT c", "WAITING b", "WAITING a"),
@@ -243,7 +244,7 @@ class ErrandsTest {
         startThree(false, 0, HOOK);
         assertEquals(List.of("host c cannot reach channel hook (HTTP 404)"),
                 afterMessage(raised("f"), "c", SendResult.refused(SendProblem.parse("HTTP 404"))));
-        assertEquals(1, afterMessage(Notice.test("t", 0, "test"), "", SendResult.SENT).size());
+        assertEquals(1, afterMessage(Notices.test("t", 0, "test"), "", SendResult.SENT).size());
         assertEquals(List.of(), afterMessage(raised("g"), "ab", SendResult.failed("HTTP 503")));
         assertEquals(List.of(), findings("b"), "a blip");
     }
@@ -251,8 +252,8 @@ class ErrandsTest {
     @Test
     void transientFailureOfATestMessageIsAFindingUntilTheNextTest() {
         startThree(false, 0, HOOK);
-        assertEquals(1, afterMessage(Notice.test("t", 0, "test"), "c", SendResult.failed("HTTP 503")).size());
-        assertEquals(List.of(), afterMessage(Notice.test("u", 0, "test"), "", SendResult.SENT));
+        assertEquals(1, afterMessage(Notices.test("t", 0, "test"), "c", SendResult.failed("HTTP 503")).size());
+        assertEquals(List.of(), afterMessage(Notices.test("u", 0, "test"), "", SendResult.SENT));
     }
 
     @Test

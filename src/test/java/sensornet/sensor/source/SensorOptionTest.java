@@ -51,7 +51,8 @@ class SensorOptionTest {
     @Test
     void whatIsRecordedOfALineCanBeSaid() {
         SensorOptions options = new SensorOptions(List.of(parse("map=BME280.Temperature:temperature_c"), parse("own:map=a:b:co2_ppm"),
-                parse("only=temperature, co2_ppm"), parse("drop=rssi"), parse("radio-1:drop=snr,noise"), parse("dedup=5s"), parse("radio-1:time-zone=Europe/Berlin")));
+                parse("only=temperature, co2_ppm"), parse("drop=rssi"), parse("radio-1:drop=snr,noise"), parse("dedup=5s"),
+                parse("radio-1:time-zone=Europe/Berlin")));
         assertEquals(new FieldRules(Map.of("bme280_temperature", "temperature_c", "a_b", "co2_ppm"), Set.of("temperature_c", "co2_ppm"),
                 Set.of("rssi", "snr", "noise"), Duration.ofSeconds(5), ZoneId.of("Europe/Berlin")), options.fieldRules("radio-1", "own"));
         assertEquals(Set.of("rssi"), options.fieldRules("radio-2", "own").dropped());

@@ -54,7 +54,8 @@ class KeptColumnsTest {
     @Test
     void existingColumnsAreLookedUpOnlyAfterThePeerHasCaughtUp() {
         AtomicInteger asked = new AtomicInteger();
-        FormerIds filling = new FormerIds(id -> asked.get() > 2, null, id -> asked.get() > 2 ? Set.of("freezer_temp") : Set.of());
+        FormerIds filling = new FormerIds(id -> asked.get() > 2, null, id -> asked.get() > 2 ? Set.of("freezer_temp") : Set.of(),
+                id -> Set.of());
         assertEquals(Map.of("freezer_temp", "-3"),
                 start(filling, () -> asked.incrementAndGet() > 2).reading("{\"freezer_temp\":-3}").further());
     }
@@ -203,7 +204,7 @@ class KeptColumnsTest {
     void remainingProbesKeepTheirColumnsWhenAProbeFails() {
         StdinParser running = start();
         assertEquals("1{ds18b20_2_temperature=2, ds18b20_3_temperature=3}", values(running, 1, 2, 3));
-        FormerIds file = new FormerIds(id -> true, null, id -> Set.of("ds18b20_2_temperature", "ds18b20_3_temperature"));
+        FormerIds file = new FormerIds(id -> true, null, id -> Set.of("ds18b20_2_temperature", "ds18b20_3_temperature"), id -> Set.of());
         for (StdinParser parser : List.of(running, start(file, () -> true), start())) {
             assertEquals("{ds18b20_2_temperature=2, ds18b20_3_temperature=3}", values(parser, 2, 3));
             assertEquals("{ds18b20_3_temperature=3}", values(parser, 3));
@@ -214,7 +215,7 @@ class KeptColumnsTest {
 
     @Test
     void aProbeThatIsMissingAtTheUpgradeKeepsItsColumn() {
-        FormerIds file = new FormerIds(id -> true, null, id -> Set.of("ds18b20_2_temperature"));
+        FormerIds file = new FormerIds(id -> true, null, id -> Set.of("ds18b20_2_temperature"), id -> Set.of());
         values(start(file, () -> true), 2);
         StdinParser parser = start(file, () -> true);
         assertEquals("1{ds18b20_2_temperature=2}", values(parser, 1, 2));

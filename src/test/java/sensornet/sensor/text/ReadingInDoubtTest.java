@@ -225,7 +225,7 @@ class ReadingInDoubtTest {
         String line = "{`a`:{`temperature`:9,`current_temperature`:2},`b`:{`temperature`:19,`current_temperature`:12}}\n";
         assertSure("", line + line);
         files = new FormerIds(id -> true, null,
-                id -> Set.of("a_temperature", "a_current_temperature", "b_temperature", "b_current_temperature"));
+                id -> Set.of("a_temperature", "a_current_temperature", "b_temperature", "b_current_temperature"), id -> Set.of());
         assertSure("", line);
     }
 
@@ -292,7 +292,7 @@ class ReadingInDoubtTest {
         String lines = text.replace("\\n", "\n");
         assertEquals("", temperature(lines));
         assertEquals(1, choices.doubts().size());
-        files = new FormerIds(id -> true, null, id -> Set.of(columns.split(" ")));
+        files = new FormerIds(id -> true, null, id -> Set.of(columns.split(" ")), id -> Set.of());
         assertEquals("", temperature(lines));
         String remedy = choices.doubts().get(0).remedy();
         assertTrue(remedy.contains("no temperature yet") && remedy.contains(one) && remedy.contains(other), remedy);
