@@ -130,7 +130,7 @@ record AlarmFindings(WatchList watched, HostPresence presence, Assessment result
     }
 
     private static Finding adviceOnPauses(String sensor, SilenceLimit limit) {
-        String wait = Spans.words(DurationText.rounded(limit.millis()));
+        String wait = DurationText.words(DurationText.rounded(limit.millis()));
         long hours = limit.usualMs() * 5 / 4 / Spans.HOUR + 1; // Suggest a limit safely above the sensor's usual interval.
         return Finding.advice("silence_limit_long", sensor,
                 sensor + " has long pauses between readings, so it raises an alarm only after " + wait + " of silence",

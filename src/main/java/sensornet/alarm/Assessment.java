@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import sensornet.base.text.DurationText;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.LogbookEvent;
 
@@ -277,7 +278,7 @@ final class Assessment {
 
     /** Formats how long an open alarm has lasted up to the given steady time. */
     String lasted(LogbookEntry<Alarm> alarm, long until) {
-        return Spans.words(Math.round(Math.max(0, until - since(alarm)) / 1000.0) * 1000);
+        return DurationText.words(Math.round(Math.max(0, until - since(alarm)) / 1000.0) * 1000);
     }
 
     /** Ends the alarm as recovered at the steady time {@code at}. */

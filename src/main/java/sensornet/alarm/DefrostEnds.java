@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sensornet.base.text.DurationText;
 import sensornet.internal.message.Memo;
 import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.logbook.Edit;
@@ -62,7 +63,8 @@ final class DefrostEnds {
         } else if (hasRecovered(defrost, progress)) {
             end(defrost, "it has recovered");
         } else {
-            result.whenDue(progress.settlesAt(), () -> end(defrost, "it was back in range for " + Spans.words(DefrostProgress.SETTLED_MS)));
+            result.whenDue(progress.settlesAt(), () -> end(defrost,
+                    "it was back in range for " + DurationText.words(DefrostProgress.SETTLED_MS)));
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import sensornet.base.text.DurationText;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.past.Stint;
 import sensornet.internal.quantity.ColumnMeaning;
@@ -133,7 +134,7 @@ final class LimitSearch {
         String unit = scale == TemperatureScale.F ? "F" : "";
         String limits = (hasLow ? "outside " + low + unit + ".." : "above ") + high + unit;
         return new RuleSuggestion(id, name, new Selector(name.contains("*") ? id : name) + " " + limits + " for " + delay + "m",
-                name + " was between " + min + " and " + max + " " + meaning.symbol(scale) + " for " + Spans.words(historyMs)
+                name + " was between " + min + " and " + max + " " + meaning.symbol(scale) + " for " + DurationText.words(historyMs)
                         + (excursions(low, high, delay) == 0 ? ", and this rule would not have raised an alarm."
                                 : ". This rule would have raised an alarm, because some readings look abnormal: peer alarm try shows when.")
                         + (isTrusted ? "" : " That history is too short to trust: try again with a week of readings."));

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import sensornet.base.text.DurationText;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Roster;
 
@@ -147,7 +148,7 @@ final class OutageCheck {
     }
 
     private static Assessment.Late message(Outage outage, Assessment result) {
-        String length = Spans.words(outage.lengthMs() / 1000 * 1000);
+        String length = DurationText.words(outage.lengthMs() / 1000 * 1000);
         String text = "The group recorded nothing from " + result.clock(result.now.toSteady(outage.since())) + " to "
                 + result.clock(outage.end(result.now)) + " (" + length + "): no host was running, as in a power cut";
         List<String> unheard = outage.unheard();

@@ -10,16 +10,11 @@ import sensornet.base.text.UserText;
  */
 public record Selector(String text, String bearer) {
     public Selector {
-        text = composed(text);
+        text = UserText.composed(text);
     }
 
     public Selector(String text) {
         this(text, "");
-    }
-
-    /** Normalizes text to Unicode NFC, the form in which names are stored. A Mac may send a letter and its accent separately. */
-    public static String composed(String text) {
-        return UserText.composed(text);
     }
 
     public boolean isPattern() {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import sensornet.base.text.DurationText;
 import sensornet.internal.health.Finding;
 
 /**
@@ -117,6 +118,6 @@ record SensorStates(WatchList watched, Assessment result, List<AlarmBoard.Open> 
 
     private static String roughly(long ms) {
         long unit = ms < Spans.MINUTE ? 1_000 : Spans.MINUTE;
-        return Spans.words(Math.max(1, Math.round((double) ms / unit)) * unit);
+        return DurationText.words(Math.max(1, Math.round((double) ms / unit)) * unit);
     }
 }

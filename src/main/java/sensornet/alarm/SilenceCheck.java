@@ -228,7 +228,7 @@ final class SilenceCheck {
         String what = namesQuantity ? " has sent no " + ColumnMeaning.of(series.column).label() : " has been silent";
         String since = " since " + result.clock(last.heard()) + (series.newest() == null ? " or earlier" : "");
         String lastValue = Double.isNaN(value) ? "" : "; it was last " + Sentences.at(value, series.rules().quantity(), result.scale);
-        String limit = " (silence limit " + Spans.words(DurationText.rounded(limitMs)) + ")";
+        String limit = " (silence limit " + DurationText.words(DurationText.rounded(limitMs)) + ")";
         Wording text = Wording.of(series.owner.name() + what + since + lastValue + limit)
                 .then(PairMessageText.coverageNote(series, backupsFor(series)));
         Alarm alarm = result.alarm(source, salt + " " + last.time() + " " + last.sequence(), last.heard(),

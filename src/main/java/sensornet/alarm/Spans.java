@@ -21,9 +21,4 @@ public final class Spans {
         }
         return DurationText.millis(length);
     }
-
-    /** Formats a duration with at most two units, such as {@code 1 h 20 min}. */
-    public static String words(long ms) {
-        return DurationText.words(ms);
-    }
 }

@@ -90,9 +90,4 @@ public record NotifySettings(List<Destination> destinations) {
         return List.of(line.strip()
                 .split(",\\s*(?=(?:[^=:/,]{1,32}=)?(?:[A-Za-z]{1,16}://|" + NotificationService.anyCommandPrefix() + "))"));
     }
-
-    /** Returns a {@code --notify} or {@code --ping} value with its secrets hidden. The value need not be valid. */
-    public static String redact(String value) {
-        return ChannelOption.redact(value);
-    }
 }

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
-import sensornet.export.table.CellText;
 import sensornet.export.table.Exclusions;
 import sensornet.export.table.NamedSensor;
 import sensornet.internal.past.Stint;
@@ -23,6 +22,7 @@ import sensornet.internal.series.HeldValues.Held;
 import sensornet.internal.series.KindEvidence;
 import sensornet.internal.series.LatestProbeValues;
 import sensornet.internal.series.SilenceLimit;
+import sensornet.internal.series.Totals;
 import sensornet.internal.timeline.SensorTimeline;
 import sensornet.query.Selection.Span;
 import sensornet.report.Excursions.Ending;
@@ -143,7 +143,7 @@ final class QuantitySummary {
             readingDay++;
         }
         firstTime = Math.min(firstTime, time);
-        decimals = CellText.decimals(value, decimals);
+        decimals = Totals.decimalsOf(value, decimals);
         if (isExcluded) {
             days.get(readingDay).excludedReading();
             total.excludedReading();

@@ -23,10 +23,6 @@ public record ReportRequest(SensorChoice choice, long from, long to, ZoneId zone
             List.of("sensor", "quantity", "hidden", "month", "from", "to", RequestOptions.ZONE, "format", "full-hash", "unit");
     private static final int MAX_DAYS = 3_700;
 
-    public ReportRequest(SensorChoice choice, long from, long to, ZoneId zone, boolean isCsv, boolean withFullHash) {
-        this(choice, from, to, zone, isCsv, withFullHash, Optional.empty());
-    }
-
     /** Parses the options. The period defaults to the previous calendar month; with only {@code --from}, it ends at {@code now}. */
     public static ReportRequest of(RequestOptions options, long now) throws RequestRefused {
         ZoneId zone = options.zone();

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import sensornet.alarm.Alarm;
@@ -92,7 +93,7 @@ record SummarySurvey(ReportSource source, long from, long to, ZoneId zone) {
         });
         SensorChoice choice = new SensorChoice(monitored.keySet().stream().map(NamedSensor::name).toList(), List.copyOf(read), true);
         Map<String, Map<String, Figures>> totals =
-                new SensorReport(new ReportRequest(choice, from, to, zone, true, false), source, timeline).totals();
+                new SensorReport(new ReportRequest(choice, from, to, zone, true, false, Optional.empty()), source, timeline).totals();
         List<Monitored> all = new ArrayList<>();
         monitored.forEach((sensor, columns) -> columns.forEach(column -> all.add(new Monitored(sensor.name(),
                 ColumnMeaning.of(column), totals.getOrDefault(sensor.name(), Map.of()).getOrDefault(column, new Figures(to - from))))));

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import sensornet.base.text.DurationText;
 
 /**
  * Knows only the six rules for pairs in the manual. It is told what happens to the probes, and says which messages and roles must follow.
@@ -149,7 +150,7 @@ final class PairJudge {
             assertEquals(thawBegan, message.since(), context);
             assertEquals(counting > 1, text.contains("; its probe "), context);
         } else if (kind(message).equals("thaw: all-clear")) {
-            assertTrue(text.contains(" after " + Spans.words(lastCooled - thawBegan) + " above "), context);
+            assertTrue(text.contains(" after " + DurationText.words(lastCooled - thawBegan) + " above "), context);
         } else if (message.state() == Notice.State.RAISED) {
             assertEquals(anyLives(), message.host().isEmpty() ? text.contains("still watches") : !text.contains("unwatched"), context);
         }

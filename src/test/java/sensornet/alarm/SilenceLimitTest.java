@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.base.text.DurationText;
 import sensornet.feed.CommittedReading;
 import sensornet.internal.health.Finding;
 
@@ -52,7 +53,7 @@ class SilenceLimitTest extends FreezerScenario {
         g.stops("freezer");
         assertEquals(minutes * MINUTE, shown("freezer"));
         assertSentOnlyAfter(minutes * MINUTE, "raised");
-        assertTrue(last().text().endsWith("(silence limit " + Spans.words(minutes * MINUTE) + ")"), last().text());
+        assertTrue(last().text().endsWith("(silence limit " + DurationText.words(minutes * MINUTE) + ")"), last().text());
         assertEquals(List.of(), advice());
     }
 

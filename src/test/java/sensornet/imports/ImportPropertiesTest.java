@@ -24,11 +24,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.base.text.ZoneNames;
 import sensornet.imports.cell.DateOrder;
 import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.Stamp;
 import sensornet.imports.cell.TimeText;
-import sensornet.imports.cell.ZoneText;
 
 /** Seeded: what is written in any supported way is read back. */
 class ImportPropertiesTest {
@@ -76,7 +76,7 @@ class ImportPropertiesTest {
             Stamp stamp = TimeText.parse(text);
             assertNotNull(stamp, text);
             assertEquals(time, stamp.date(DateOrder.DAY_FIRST).atStartOfDay().plusNanos(stamp.nanoOfDay()), text);
-            assertEquals(i % 2 == 0 ? List.of() : List.of(offset), ZoneText.find(stamp.zone()), text);
+            assertEquals(i % 2 == 0 ? List.of() : List.of(offset), ZoneNames.find(stamp.zone()), text);
         }
         List.of("21.5", "1.2.3", "192.168.1.10", "25:61", "12 34 56", "2025-01-01 10:00;5")
                 .forEach(text -> assertNull(TimeText.parse(text)));

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import sensornet.notify.channel.ChannelOption;
 
 /**
  * Fuzz target: a value of {@code --notify} or {@code --ping}, or a person's name or delay. It is taken, or refused with one line. Nothing
@@ -18,7 +19,7 @@ public final class ChannelUrlFuzz {
 
     public static void fuzzerTestOneInput(byte[] input) {
         String text = new String(input, UTF_8);
-        assertOneLine(NotifySettings.redact(text));
+        assertOneLine(ChannelOption.redact(text));
         NotifySettings.split(text);
         assertParsedOrRefusedInOneLine(List.of(text), null);
         assertParsedOrRefusedInOneLine(List.of(), text);

@@ -27,12 +27,14 @@ public final class Notices {
     }
 
     public static Notice late(Notice n) {
-        return new Notice(n.alarm(), n.state(), 0, n.rule(), n.sensor(), "", null, 0, n.text(), n.to(), true, false);
+        return new Notice(n.alarm(), n.state(), 0, n.rule(), n.sensor(), "", null, 0, n.text(), n.to(), true, false, 0, 0,
+                n.details());
     }
 
     public static Notice unresolved(String alarm) {
         Notice n = cleared(alarm);
-        return new Notice(alarm, n.state(), 0, n.rule(), n.sensor(), "", null, 0, alarm + " ended", "", false, true);
+        return new Notice(alarm, n.state(), 0, n.rule(), n.sensor(), "", null, 0, alarm + " ended", "", false, true, 0, 0,
+                n.details());
     }
 
     public static Notice addressed(Notice n, String to) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.notify.channel.ChannelOption;
 import sensornet.notify.delivery.ChannelSpec;
 
 class NotifySettingsTest {
@@ -74,9 +75,9 @@ class NotifySettingsTest {
 
     @Test
     void redactedUrlShowsOnlyNameServerAndDelay() {
-        assertEquals("anna=ntfys://h.example:8443/****?after=30m", NotifySettings.redact(ChannelUrlFuzz.examples().get(1)));
+        assertEquals("anna=ntfys://h.example:8443/****?after=30m", ChannelOption.redact(ChannelUrlFuzz.examples().get(1)));
         for (String url : ChannelUrlFuzz.examples()) {
-            assertFalse((NotifySettings.redact(url) + settings(url)).contains(SECRET), url);
+            assertFalse((ChannelOption.redact(url) + settings(url)).contains(SECRET), url);
         }
     }
 
@@ -88,7 +89,7 @@ class NotifySettingsTest {
             String password = odd(random) + SECRET + odd(random);
             for (String form : List.of("mailtos://u:$@h.example", "ntfy://u:$@h/t", "https://u:$@h/p", "mailto://h?user=u&pass=$")) {
                 String url = form.replace("$", password);
-                assertFalse(NotifySettings.redact(url).contains(SECRET), url);
+                assertFalse(ChannelOption.redact(url).contains(SECRET), url);
             }
         }
     }

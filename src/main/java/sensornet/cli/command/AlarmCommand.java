@@ -21,9 +21,9 @@ import sensornet.alarm.RuleException;
 import sensornet.alarm.RuleParser;
 import sensornet.alarm.Spans;
 import sensornet.base.text.MomentText;
-import sensornet.cli.ChangeOptions;
 import sensornet.cli.PathText;
 import sensornet.cli.PeerCommand;
+import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.Table;
 import sensornet.cli.UsageException;
@@ -89,7 +89,7 @@ public final class AlarmCommand implements Subcommand {
     private static CommandSpec changeSpec(String name, String purpose) {
         CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name(name));
         spec.usageMessage().header(purpose);
-        ChangeOptions.addTo(spec);
+        PeerOptions.addTo(spec);
         return spec;
     }
 

@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import sensornet.alarm.Spans;
 import sensornet.base.text.DurationText;
 import sensornet.cli.Table;
 import sensornet.internal.quantity.ColumnMeaning;
@@ -55,7 +54,7 @@ final class AlarmTables {
             limits.forEach((id, seconds) -> sensors.computeIfAbsent(DurationText.rounded(((Number) seconds).longValue() * 1000),
                     ms -> new ArrayList<>()).add(name(id, board)));
         }
-        return sensors.entrySet().stream().map(each -> Table.printable("Silence limit (alarm after " + Spans.words(each.getKey())
+        return sensors.entrySet().stream().map(each -> Table.printable("Silence limit (alarm after " + DurationText.words(each.getKey())
                 + " without a reading): " + String.join(", ", each.getValue())) + "\n").collect(Collectors.joining());
     }
 
@@ -206,7 +205,7 @@ final class AlarmTables {
     }
 
     private static String lasted(Map<?, ?> alarm) {
-        return alarm.get("until") == null ? null : Spans.words(Duration.between(Instant.parse((String) alarm.get("since")),
+        return alarm.get("until") == null ? null : DurationText.words(Duration.between(Instant.parse((String) alarm.get("since")),
                 Instant.parse((String) alarm.get("until"))).toMillis());
     }
 

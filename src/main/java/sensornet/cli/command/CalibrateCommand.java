@@ -6,8 +6,8 @@ import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.ChangeOptions;
 import sensornet.cli.PathText;
+import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.json.JsonWriter;
@@ -23,7 +23,7 @@ final class CalibrateCommand implements Subcommand {
         spec.addOption(option("--due", "DATE", "The day of the next calibration, such as 2027-03-01."));
         spec.addOption(option("--certificate", "TEXT", "The certificate's number, shown in charts and reports."));
         spec.addOption(OptionSpec.builder("--undo").description("Remove the calibration.").build());
-        ChangeOptions.addTo(spec);
+        PeerOptions.addTo(spec);
         spec.usageMessage().header("Corrects a sensor's new temperatures, and records its calibration certificate.", "",
                 "  java -jar peer.jar calibrate 'Freezer 1' --offset -0.4 --due 2027-03-01", "");
         return spec;

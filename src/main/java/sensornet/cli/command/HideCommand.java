@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.ChangeOptions;
+import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.json.JsonWriter;
@@ -19,7 +19,7 @@ public final class HideCommand implements Subcommand {
         spec.addOption(OptionSpec.builder("--stop-recording")
                 .description("Also stop recording these sensors. New readings are rejected and counted.").build());
         spec.addOption(OptionSpec.builder("--undo").description("Show and record the sensors again.").build());
-        ChangeOptions.addTo(spec);
+        PeerOptions.addTo(spec);
         spec.usageMessage().header("Hides sensors from the dashboard, exports and Home Assistant. Rule patterns skip them.", "",
                 "  java -jar peer.jar hide 'test-*'", "      their readings stay in the history",
                 "  java -jar peer.jar hide 'Toyota-*' --stop-recording", "      stops recording the neighbours' tyre sensors", "");

@@ -19,6 +19,7 @@ import sensornet.base.text.DurationText;
 import sensornet.base.text.MomentText;
 import sensornet.cli.ChangeOptions;
 import sensornet.cli.ChangeTarget;
+import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.imports.cell.DateOrder;
@@ -106,7 +107,7 @@ public final class ImportCommand implements Subcommand {
                         "Multiply a column by N, overriding any scale in the file: 0.1 for tenths, 1 for no scaling. Repeatable."))
                 .addOption(flag(LIST, "Show the imports so far, with their ids."))
                 .addOption(text(UNDO, "ID|last", "Undo an import: exclude its rows from charts, exports and reports."));
-        ChangeOptions.addTo(spec);
+        PeerOptions.addTo(spec);
         spec.usageMessage().header("Imports files from data loggers and apps.", "",
                         "  java -jar peer.jar import fridge.csv --time-zone Europe/Berlin --dry-run", "")
                 .footer("", "A file's own time zone, unit and date order override --time-zone, --temperature-unit and the date options.",

@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.catalog.CatalogDesk;
-import sensornet.cli.ChangeOptions;
+import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.json.JsonWriter;
@@ -20,7 +20,7 @@ final class InstructCommand implements Subcommand {
         spec.addPositional(NameCommand.optional("TEXT", "Up to " + CatalogDesk.MAX_INSTRUCTION + " characters. The ntfy server and anyone"
                 + " with dashboard access can read the text forever, so do not include secrets such as a door code."));
         spec.addOption(OptionSpec.builder("--undo").description("Remove the instructions.").build());
-        ChangeOptions.addTo(spec);
+        PeerOptions.addTo(spec);
         spec.usageMessage().header("Sets instructions that are appended to a sensor's alarms and reminders for people to read.", "",
                 "  java -jar peer.jar instruct 'Freezer*' 'Move the boxes to Freezer 3 in room 2.16.'", "");
         return spec;

@@ -33,7 +33,7 @@ public final class LinkCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("link");
-        ChangeOptions.addTo(spec);
+        PeerOptions.addTo(spec);
         spec.addOption(OptionSpec.builder(CHANGE)
                 .description("Print the owner's link, which allows every change: acknowledge alarms, add rules, manage people.").build());
         spec.addOption(named(FOR, "Print a colleague's own link, and add it if it does not exist. It allows every change, except to people"

@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.base.text.MomentText;
-import sensornet.cli.ChangeOptions;
+import sensornet.cli.PeerOptions;
 import sensornet.cli.RelativeTime;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
@@ -29,7 +29,7 @@ public final class NoteCommand implements Subcommand {
         spec.addOption(OptionSpec.builder("--exclude").description("Exclude the period from charts and averages, and mark it as excluded.")
                 .build());
         spec.addOption(OptionSpec.builder("--undo").description("Remove the note that matches the given text or --from time.").build());
-        ChangeOptions.addTo(spec);
+        PeerOptions.addTo(spec);
         spec.usageMessage().header("Adds a note to a sensor's charts and reports.", "",
                 "  java -jar peer.jar note 'Freezer 1' 'door open for defrost'",
                 "  java -jar peer.jar note probe 'lay on the bench' --from '2026-03-01 09:30' --to '2026-03-01 11:00' --exclude", "");

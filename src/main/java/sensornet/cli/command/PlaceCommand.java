@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.ChangeOptions;
+import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.json.JsonWriter;
@@ -18,7 +18,7 @@ final class PlaceCommand implements Subcommand {
         spec.addPositional(AlarmCommand.parameter(0, "PATTERN", "A sensor's id or name, or a pattern with *, in quotes."));
         spec.addPositional(NameCommand.optional("PLACE", "A location, such as a room, a deck or a greenhouse."));
         spec.addOption(OptionSpec.builder("--undo").description("Remove the sensors from that place.").build());
-        ChangeOptions.addTo(spec);
+        PeerOptions.addTo(spec);
         spec.usageMessage().header("Sets the location of sensors. The dashboard groups them by place.", "",
                 "  java -jar peer.jar place 'Freezer*' 'Room 2.14'", "");
         return spec;

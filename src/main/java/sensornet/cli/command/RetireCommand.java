@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.ChangeOptions;
+import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.json.JsonWriter;
@@ -20,7 +20,7 @@ public final class RetireCommand implements Subcommand {
                         + " or a channel that was lost along with a host's data."));
         spec.addOption(OptionSpec.builder("--undo")
                 .description("Monitor the host again, or restore the sensor's rules.").build());
-        ChangeOptions.addTo(spec);
+        PeerOptions.addTo(spec);
         spec.usageMessage().header("Takes a host or sensor out of service, and stops its alarms.", "",
                 "  java -jar peer.jar retire laptop", "      this host no longer raises an alarm when it is missing",
                 "  java -jar peer.jar retire 'Freezer 4'", "      hides this sensor and removes its rules; its readings stay", "");

@@ -7,7 +7,7 @@ import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.ChangeOptions;
+import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.internal.choice.GroupSetting;
@@ -24,7 +24,7 @@ final class SetCommand implements Subcommand {
         spec.addPositional(AlarmCommand.parameter(0, "SETTING", keys + "."));
         spec.addPositional(NameCommand.optional("VALUE", values + "."));
         spec.addOption(OptionSpec.builder("--undo").description("Reset to " + defaults + ".").build());
-        ChangeOptions.addTo(spec);
+        PeerOptions.addTo(spec);
         spec.usageMessage().header(header().toArray(String[]::new));
         return spec;
     }

@@ -14,8 +14,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.ChangeOptions;
 import sensornet.cli.PathText;
+import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.Table;
 import sensornet.cli.UsageException;
@@ -48,7 +48,7 @@ final class SummaryCommand implements Subcommand {
     static CommandSpec add(CommandSpec parent, String name, String purpose) {
         CommandSpec spec = CommandSpec.create().name(name);
         spec.usageMessage().header(purpose);
-        ChangeOptions.addTo(spec);
+        PeerOptions.addTo(spec);
         parent.addSubcommand(name, spec);
         return spec;
     }

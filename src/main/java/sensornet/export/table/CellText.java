@@ -9,7 +9,6 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.util.Locale;
 import sensornet.base.text.UserText;
-import sensornet.internal.series.Totals;
 
 /** Formats numbers, times and user-supplied text for the cells of a table. */
 public final class CellText {
@@ -59,11 +58,6 @@ public final class CellText {
     private static String plain(BigDecimal number) {
         BigDecimal shortest = number.stripTrailingZeros();
         return Math.abs(shortest.scale()) > MAX_PLAIN ? shortest.toString() : shortest.toPlainString();
-    }
-
-    /** Returns the number of decimals needed to write the value, from {@code least} up to a maximum of 20. */
-    public static int decimals(double value, int least) {
-        return Totals.decimalsOf(value, least);
     }
 
     /** Escapes text for a CSV cell. Puts an apostrophe before anything that a spreadsheet would interpret as a formula. */

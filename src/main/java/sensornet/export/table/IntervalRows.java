@@ -105,7 +105,7 @@ final class IntervalRows {
                 double value = rows.value(q);
                 if (!Double.isNaN(value)) {
                     sums[q].reading(rows.time(), value);
-                    decimals[q] = CellText.decimals(value, decimals[q]);
+                    decimals[q] = Totals.decimalsOf(value, decimals[q]);
                 }
             }
         }

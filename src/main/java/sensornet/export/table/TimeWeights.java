@@ -9,6 +9,7 @@ import sensornet.internal.quantity.ColumnMeaning;
 import sensornet.internal.series.Figures;
 import sensornet.internal.series.HeldValues;
 import sensornet.internal.series.LatestProbeValues;
+import sensornet.internal.series.Totals;
 
 /**
  * Computes how long each value of one quantity was in effect in successive intervals, for the time-weighted mean. A value's duration is
@@ -67,7 +68,7 @@ final class TimeWeights {
                 long to = Math.min(until, excludedTime.nextChange(from));
                 if (!excludedTime.contains(from)) {
                     figures.hold(to - from, next.value, Double.NaN, false);
-                    decimals = CellText.decimals(next.value, decimals);
+                    decimals = Totals.decimalsOf(next.value, decimals);
                 }
                 from = to;
             }

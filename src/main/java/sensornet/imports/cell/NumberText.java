@@ -5,6 +5,7 @@ import java.text.Normalizer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import sensornet.internal.quantity.UnitsInText;
 import sensornet.payload.Numbers;
 
 /**
@@ -197,7 +198,7 @@ public record NumberText(String digits, Mark mark, String unit, double value) {
         if (UNITS.size() > MAX_CACHED_UNITS) {
             UNITS.clear();
         }
-        return UNITS.computeIfAbsent(text, UnitText::isUnit);
+        return UNITS.computeIfAbsent(text, UnitsInText::isUnit);
     }
 
     private static boolean isDigit(String text, int at) {

@@ -1,17 +1,11 @@
 package sensornet.imports.cell;
 
 import java.time.ZoneId;
-import java.util.List;
 import sensornet.base.text.ZoneNames;
 
 /** Recognizes time zone names in column titles, remarks, cells and command-line options. */
 public final class ZoneText {
     private ZoneText() {
-    }
-
-    /** The zones that the text may name: none, one, or several for an abbreviation such as CST. */
-    public static List<ZoneId> find(String text) {
-        return ZoneNames.find(text);
     }
 
     /**

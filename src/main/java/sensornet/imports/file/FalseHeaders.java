@@ -6,8 +6,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sensornet.base.text.ZoneNames;
 import sensornet.imports.cell.Title;
-import sensornet.imports.cell.UnitText;
 import sensornet.internal.quantity.TitleMeaning;
+import sensornet.internal.quantity.UnitsInText;
 
 /** Detects lines just above a table that only look like its header: logger settings, messages, and rows without a timestamp. */
 final class FalseHeaders {
@@ -47,7 +47,7 @@ final class FalseHeaders {
 
     /** Returns whether the cell is ordinary text. A lone unit or time zone below the titles belongs to the header instead. */
     private static boolean isProse(String cell) {
-        return Character.isLetter(cell.charAt(0)) && !UnitText.isUnit(cell) && ZoneNames.find(cell).isEmpty();
+        return Character.isLetter(cell.charAt(0)) && !UnitsInText.isUnit(cell) && ZoneNames.find(cell).isEmpty();
     }
 
     private static Stream<TextRecord> neighbours(List<TextRecord> lines, int index) {
@@ -105,6 +105,6 @@ final class FalseHeaders {
     }
 
     private static boolean cannotBeTimeTitle(String cell) {
-        return !Title.of(cell).namesTime() && (!UnitText.temperature(cell).isEmpty() || cell.matches(".*: \\D.*"));
+        return !Title.of(cell).namesTime() && (!UnitsInText.temperature(cell).isEmpty() || cell.matches(".*: \\D.*"));
     }
 }

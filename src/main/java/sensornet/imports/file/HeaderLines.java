@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import sensornet.imports.cell.Title;
-import sensornet.imports.cell.UnitText;
 import sensornet.internal.quantity.TitleMeaning;
+import sensornet.internal.quantity.UnitsInText;
 
 /**
  * A table's header, found in the lines above a data row: the last line of words that is about as wide as the row. Its titles are extended
@@ -153,7 +153,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         if (upper.rawWidth() < lower.width() || upper.cells().equals(lower.cells())) {
             return false;
         }
-        long units = lower.cells().stream().filter(cell -> UnitText.isUnit(cell) || STATISTIC.matcher(cell).matches()).count();
+        long units = lower.cells().stream().filter(cell -> UnitsInText.isUnit(cell) || STATISTIC.matcher(cell).matches()).count();
         boolean isUnits = units > 0 && 2 * units >= CellKinds.countFilled(lower) - 1;
         boolean upperIsTimed = upper.cells().stream().anyMatch(cell -> Title.of(cell).namesTime());
         boolean lowerIsTimed = lower.cells().stream().anyMatch(cell -> Title.of(cell).namesTime() && !cell.matches("(?i).*yy.*"));
@@ -165,10 +165,10 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
 
     /** Appends a line's units or statistics to the titles. The codes Smp, Avg, TS and RN of Campbell loggers are not units. */
     private static void addUnits(List<String> titles, TextRecord below) {
-        boolean isUnits = below.cells().stream().map(cell -> FACTOR.matcher(cell).replaceAll("")).anyMatch(UnitText::isUnit)
+        boolean isUnits = below.cells().stream().map(cell -> FACTOR.matcher(cell).replaceAll("")).anyMatch(UnitsInText::isUnit)
                 && below.cells().stream().noneMatch(cell -> cell.equals("Smp") || cell.equals("Avg"));
         for (int i = 0; i < Math.min(titles.size(), below.width()); i++) {
-            String cell = UnitText.bare(below.cell(i).replaceFirst("^#", ""));
+            String cell = UnitsInText.bare(below.cell(i).replaceFirst("^#", ""));
             if (DIVIDER.matcher(cell).matches() || cell.equals("TS") || cell.equals("RN")) {
                 continue;
             }
@@ -187,7 +187,7 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
         if (!upper.cell(0).isEmpty() || upper.width() > titleCount) {
             return UpperLine.REMARK;
         }
-        if (upper.cells().stream().allMatch(cell -> cell.isEmpty() || UnitText.isUnit(cell))) {
+        if (upper.cells().stream().allMatch(cell -> cell.isEmpty() || UnitsInText.isUnit(cell))) {
             return UpperLine.UNITS;
         }
         if (CellKinds.countFilled(upper) < 2 || upper.cells().stream().anyMatch(cell -> cell.endsWith(":") || CellKinds.isDate(cell))) {
@@ -215,16 +215,16 @@ record HeaderLines(List<String> titles, int from, long line, int to, Optional<Co
     /** Rejoins an unquoted title such as "Temp, °C" that was split at its comma. */
     private static void joinUnits(List<String> titles) {
         for (int i = titles.size() - 1; i > 1; i--) {
-            if (UnitText.isUnit(titles.get(i)) && TitleMeaning.of(titles.get(i - 1), titles.get(i)).isNamed()
+            if (UnitsInText.isUnit(titles.get(i)) && TitleMeaning.of(titles.get(i - 1), titles.get(i)).isNamed()
                     && !TitleMeaning.hasUnit(titles.get(i - 1))) {
-                titles.set(i - 1, titles.get(i - 1) + " (" + UnitText.bare(titles.remove(i)) + ")");
+                titles.set(i - 1, titles.get(i - 1) + " (" + UnitsInText.bare(titles.remove(i)) + ")");
             }
         }
     }
 
     /** Aligns the titles with the row's cells. Adds a title for an untitled row number, or for a time of day split from its date. */
     private static void align(List<String> titles, TextRecord row) {
-        if (titles.stream().skip(2).filter(UnitText::isUnit).count() == titles.size() - row.width()) {
+        if (titles.stream().skip(2).filter(UnitsInText::isUnit).count() == titles.size() - row.width()) {
             joinUnits(titles);
         }
         for (int i = 0; i < titles.size(); i++) {

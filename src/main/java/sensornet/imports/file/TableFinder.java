@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import sensornet.base.text.ZoneNames;
 import sensornet.imports.cell.NumericTime;
 import sensornet.imports.cell.Title;
-import sensornet.imports.cell.UnitText;
-import sensornet.imports.cell.ZoneText;
 import sensornet.internal.quantity.TitleMeaning;
+import sensornet.internal.quantity.UnitsInText;
 
 /** Classifies records by their shape as headers, rows or other lines, in one pass. Every pass over a file finds the same tables. */
 final class TableFinder {
@@ -226,7 +226,7 @@ final class TableFinder {
 
     /** Whether the remark names a temperature unit, pressure unit or time zone, which may change what the rows below it mean. */
     private static boolean isSetting(String remark) {
-        return !UnitText.temperature(remark).isEmpty() || !UnitText.pressure(remark).isEmpty() || !ZoneText.find(remark).isEmpty();
+        return !UnitsInText.temperature(remark).isEmpty() || !UnitsInText.pressure(remark).isEmpty() || !ZoneNames.find(remark).isEmpty();
     }
 
     /** Returns the index of the row's time column, or -1 if it has none. */

@@ -29,7 +29,7 @@ import org.dhatim.fastexcel.reader.Row;
 import org.dhatim.fastexcel.reader.SheetVisibility;
 import sensornet.base.file.FileChanges;
 import sensornet.imports.cell.NumericTime;
-import sensornet.imports.cell.UnitText;
+import sensornet.internal.quantity.UnitsInText;
 import sensornet.sensor.source.Texts;
 
 /** Reads the visible sheets of a workbook as text: dates in ISO 8601, and numbers with the unit that their format shows. */
@@ -57,7 +57,7 @@ final class XlsxFile {
             boolean date = DATE_FORMATS.contains(id) || isAsianDate || code.matches(".*[yd].*");
             boolean clock = CLOCK_FORMATS.contains(id) || code.matches(".*[hs].*");
             boolean percent = PERCENT_FORMATS.contains(id) || code.contains("%");
-            return new Style(date, clock, percent, UnitText.isUnit(literal) ? ' ' + literal : "");
+            return new Style(date, clock, percent, UnitsInText.isUnit(literal) ? ' ' + literal : "");
         }
     }
 

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import sensornet.base.text.ZoneNames;
 import sensornet.imports.cell.DateOrder;
 import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.Stamp;
 import sensornet.imports.cell.TimeText;
-import sensornet.imports.cell.ZoneText;
 import sensornet.imports.file.TextRecord;
 
 /** Computes row times for a table without dates, from {@code --start} plus {@code --every}, an elapsed time or a time of day. */
@@ -70,7 +70,7 @@ final class CountedTime implements RowTime {
     }
 
     private static ZonedDateTime start(Stamp stamp, ImportOptions options, Findings findings) {
-        Optional<ZoneId> zone = ZoneText.find(stamp.zone()).stream().findFirst().or(options::zone);
+        Optional<ZoneId> zone = ZoneNames.find(stamp.zone()).stream().findFirst().or(options::zone);
         if (zone.isEmpty()) {
             findings.ask(OpenQuestion.zone("--start has no time zone"));
         }

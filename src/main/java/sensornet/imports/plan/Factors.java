@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import sensornet.internal.quantity.TitleMeaning;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Texts;
 
@@ -92,7 +93,7 @@ final class Factors {
     private static boolean hasPlausibleUnit(ValueColumn column) {
         String scale = column.measure().quantity() == Quantity.TEMPERATURE ? column.measure().unit() : "";
         if (scale.isEmpty()) {
-            return Measure.hasUnit(column.title()) || column.title().contains("%") || !column.values().unit().isEmpty();
+            return TitleMeaning.hasUnit(column.title()) || column.title().contains("%") || !column.values().unit().isEmpty();
         }
         double celsius = switch (scale) {
             case "f" -> (column.mean() - 32) / 1.8;

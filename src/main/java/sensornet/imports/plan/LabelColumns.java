@@ -8,8 +8,9 @@ import java.util.stream.IntStream;
 import sensornet.base.BoundedMap;
 import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.Title;
-import sensornet.imports.cell.UnitText;
 import sensornet.imports.file.TextRecord;
+import sensornet.internal.quantity.TitleWords;
+import sensornet.internal.quantity.UnitsInText;
 
 /**
  * Finds the columns that say, row by row, which quantity or unit another column has. In the row "temperature, 4.5, °C" under the titles
@@ -87,7 +88,7 @@ final class LabelColumns {
 
     /** Whether a cell is just a word such as "temperature" or "humidity", which marks a label column whatever its title. */
     private boolean holdsQuantityWords(int column) {
-        return cells(column).stream().map(Title::of).anyMatch(cell -> cell.is(Vocabulary.TEMPERATURE) || cell.is(Vocabulary.HUMIDITY));
+        return cells(column).stream().map(Title::of).anyMatch(cell -> cell.is(TitleWords.TEMPERATURE) || cell.is(TitleWords.HUMIDITY));
     }
 
     /** Whether the column's texts pair one-to-one with the units, and at least one names a quantity, as "Water temperature" does. */
@@ -107,12 +108,12 @@ final class LabelColumns {
         if (hasNumbers(column) || column == labelColumn) {
             return false;
         }
-        return titles.get(column).has(Vocabulary.UNIT) ? cells.isEmpty() || cells.stream().anyMatch(UnitText::isUnit)
-                : !cells.isEmpty() && cells.stream().allMatch(cell -> UnitText.isUnit(cell) && cell.matches(".*[\u00b0%].*|.Pa"));
+        return titles.get(column).has(Vocabulary.UNIT) ? cells.isEmpty() || cells.stream().anyMatch(UnitsInText::isUnit)
+                : !cells.isEmpty() && cells.stream().allMatch(cell -> UnitsInText.isUnit(cell) && cell.matches(".*[\u00b0%].*|.Pa"));
     }
 
     private boolean isTemperature(int column) {
-        return Vocabulary.TEMPERATURE.matcher(String.join("", titles.get(column).words())).find() && hasNumbers(column);
+        return TitleWords.TEMPERATURE.matcher(String.join("", titles.get(column).words())).find() && hasNumbers(column);
     }
 
     /** Returns the indexes of the value columns that this unit column applies to. */
@@ -126,7 +127,7 @@ final class LabelColumns {
         if (isOnly && valueColumn >= 0) {
             return IntStream.of(valueColumn);
         }
-        boolean isScale = cells(column).stream().noneMatch(cell -> UnitText.temperature(cell).isEmpty());
+        boolean isScale = cells(column).stream().noneMatch(cell -> UnitsInText.temperature(cell).isEmpty());
         if (isOnly && isScale && first(this::isTemperature) >= 0) {
             return where(this::isTemperature);
         }

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.imports.cell.Title;
 import sensornet.internal.quantity.TitleMeaning;
+import sensornet.internal.quantity.TitleWords;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Texts;
 
@@ -125,7 +126,7 @@ final class MainQuantities {
 
     private static List<String> placeOf(ValueColumn column) {
         return column.measure().qualifiers().stream()
-                .filter(word -> !Vocabulary.AVERAGE.matcher(word).matches() && !Vocabulary.MEASURED.matcher(word).matches())
+                .filter(word -> !Vocabulary.AVERAGE.matcher(word).matches() && !TitleWords.MEASURED.matcher(word).matches())
                 .map(MainQuantities::normalizePlace).toList();
     }
 
@@ -169,7 +170,7 @@ final class MainQuantities {
      */
     private boolean isRival(ValueColumn column, ValueColumn best) {
         Measure measure = column.measure();
-        if (isWeather || placeOf(column).equals(placeOf(best)) || measure.hasQualifier(Vocabulary.OF_LOGGER)) {
+        if (isWeather || placeOf(column).equals(placeOf(best)) || measure.hasQualifier(TitleWords.OF_LOGGER)) {
             return false;
         }
         boolean isBesideAmbient = Title.of(best.title()).words().contains("ambient") && !measure.hasQualifier(Vocabulary.AUXILIARY);
@@ -236,7 +237,7 @@ final class MainQuantities {
         if (measure.quantity() == Quantity.HUMIDITY && !place.isEmpty() && measure.qualifiers().equals(place)) {
             return Rank.AT_TEMPERATURE;
         }
-        if (measure.hasQualifier(Vocabulary.MEASURED) || isBesideSetPoint(column, all)) {
+        if (measure.hasQualifier(TitleWords.MEASURED) || isBesideSetPoint(column, all)) {
             return Rank.MEASURED;
         }
         if (measure.qualifiers().isEmpty()) {
@@ -264,7 +265,7 @@ final class MainQuantities {
     }
 
     private boolean isAside(Measure measure) {
-        return measure.hasQualifier(Vocabulary.OF_LOGGER)
+        return measure.hasQualifier(TitleWords.OF_LOGGER)
                 || (isWeather && (measure.hasQualifier(Vocabulary.AUXILIARY) || !measure.isNamed()));
     }
 }

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import sensornet.imports.cell.UnitText;
 import sensornet.internal.quantity.TitleMeaning;
 import sensornet.internal.quantity.TitleWords;
+import sensornet.internal.quantity.UnitsInText;
 import sensornet.payload.Numbers;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Texts;
@@ -114,7 +114,7 @@ final class MainUnits {
      * measurement in two scales.
      */
     private boolean isOverruled(ValueColumn column, String mappedUnit) {
-        if (TitleMeaning.spellsScale(column.title()) || !UnitText.temperature(column.values().unit()).isEmpty()) {
+        if (TitleMeaning.spellsScale(column.title()) || !UnitsInText.temperature(column.values().unit()).isEmpty()) {
             return false;
         }
         Measure own = column.measure();

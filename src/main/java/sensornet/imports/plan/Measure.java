@@ -14,11 +14,7 @@ import sensornet.sensor.source.Quantity;
 record Measure(Quantity quantity, String unit, List<String> qualifiers, boolean isMeasured, boolean isNamed) {
     /** Whether the title has a unit or names a main quantity. */
     static boolean isKnown(String title) {
-        return of(title, "").quantity != null || hasUnit(title);
-    }
-
-    static boolean hasUnit(String title) {
-        return TitleMeaning.hasUnit(title);
+        return of(title, "").quantity != null || TitleMeaning.hasUnit(title);
     }
 
     /** @param cellUnit the unit found in the cells, which takes precedence over the title's unit */

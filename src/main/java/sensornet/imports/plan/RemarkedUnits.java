@@ -5,7 +5,8 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.imports.cell.Title;
-import sensornet.imports.cell.UnitText;
+import sensornet.internal.quantity.TitleWords;
+import sensornet.internal.quantity.UnitsInText;
 
 /** Finds the units that are stated in a table's remarks, which are the lines above it. */
 record RemarkedUnits(List<String> remarks) {
@@ -17,7 +18,7 @@ record RemarkedUnits(List<String> remarks) {
     String of(String title) {
         for (int i = 0; i < remarks.size(); i++) {
             Matcher stated = STATED.matcher(remarks.get(i));
-            if (stated.matches() && UnitText.isUnit(stated.group(2))
+            if (stated.matches() && UnitsInText.isUnit(stated.group(2))
                     && title.equalsIgnoreCase(stated.group(1).isEmpty() && i > 0 ? remarks.get(i - 1) : stated.group(1))) {
                 return stated.group(2);
             }
@@ -36,15 +37,15 @@ record RemarkedUnits(List<String> remarks) {
     }
 
     private static String scale(String remark) {
-        if (US_UNITS.matcher(remark).matches() && UnitText.temperature(remark).isEmpty()) {
+        if (US_UNITS.matcher(remark).matches() && UnitsInText.temperature(remark).isEmpty()) {
             return "f";
         }
-        boolean isAboutScale = Title.of(remark).has(Vocabulary.UNIT) || Title.of(remark).has(Vocabulary.TEMPERATURE);
+        boolean isAboutScale = Title.of(remark).has(Vocabulary.UNIT) || Title.of(remark).has(TitleWords.TEMPERATURE);
         if (!isAboutScale) {
-            return UnitText.temperature(remark.replaceAll("\\(.\\)|^.$", "")); // Here "(C)" is a copyright sign, not Celsius.
+            return UnitsInText.temperature(remark.replaceAll("\\(.\\)|^.$", "")); // Here "(C)" is a copyright sign, not Celsius.
         }
         Matcher letter = LAST_LETTER.matcher(remark);
-        return UnitText.temperature(letter.find() ? letter.group(1) : remark);
+        return UnitsInText.temperature(letter.find() ? letter.group(1) : remark);
     }
 
     /** Whether a line gives the unit of a temperature, as "Temperature unit: Fahrenheit" does. */
@@ -54,7 +55,7 @@ record RemarkedUnits(List<String> remarks) {
 
     /** Returns the pressure unit named in a remark about units, or an empty string if there is none. */
     String pressure() {
-        return remarks.stream().filter(remark -> Title.of(remark).has(Vocabulary.UNIT)).map(UnitText::pressure)
+        return remarks.stream().filter(remark -> Title.of(remark).has(Vocabulary.UNIT)).map(UnitsInText::pressure)
                 .filter(unit -> !unit.isEmpty()).findFirst().orElse("");
     }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import sensornet.base.text.ZoneNames;
 import sensornet.imports.cell.Title;
-import sensornet.imports.cell.ZoneText;
 import sensornet.imports.file.Sheet;
 import sensornet.imports.file.TableHead;
 import sensornet.imports.file.TextRecord;
@@ -70,7 +70,7 @@ final class SideBySide {
      */
     private boolean isTitledAlike(ColumnSurvey one, ColumnSurvey other) {
         boolean isNamedAlike = letters(one).equals(letters(other)) || (namesItsValues(one) && namesItsValues(other));
-        boolean hasSameZone = ZoneText.find(one.title().text()).equals(ZoneText.find(other.title().text()));
+        boolean hasSameZone = ZoneNames.find(one.title().text()).equals(ZoneNames.find(other.title().text()));
         return isNamedAlike && hasSameZone && one.isDates() == other.isDates();
     }
 

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import sensornet.base.text.ZoneNames;
 import sensornet.imports.cell.Stamp;
-import sensornet.imports.cell.ZoneText;
 import sensornet.imports.file.TextRecord;
 import sensornet.sensor.source.Texts;
 
@@ -153,7 +153,7 @@ final class StampedTime implements RowTime {
             cellZones.clear();
         }
         return cellZones.computeIfAbsent(text, name -> {
-            List<ZoneId> meanings = ZoneText.find(name);
+            List<ZoneId> meanings = ZoneNames.find(name);
             return meanings.size() == 1 ? Optional.of(meanings.get(0)) : given.map(user -> TableZone.disambiguate(meanings, user));
         }).orElse(null);
     }

@@ -10,12 +10,12 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import sensornet.base.text.ZoneNames;
 import sensornet.imports.cell.DateOrder;
 import sensornet.imports.cell.NumericTime;
 import sensornet.imports.cell.Stamp;
 import sensornet.imports.cell.TimeText;
 import sensornet.imports.cell.Title;
-import sensornet.imports.cell.ZoneText;
 import sensornet.imports.file.TextRecord;
 
 /**
@@ -70,7 +70,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
     }
 
     private boolean hasZone(TableSurvey table) {
-        return columns.stream().anyMatch(column -> ZoneText.find(column.title().text()).size() == 1)
+        return columns.stream().anyMatch(column -> ZoneNames.find(column.title().text()).size() == 1)
                 || table.sample().stream().map(reader).anyMatch(stamp -> stamp != null && !stamp.zone().isEmpty());
     }
 

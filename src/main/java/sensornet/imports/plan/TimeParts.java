@@ -7,12 +7,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import sensornet.base.text.ZoneNames;
 import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.NumericTime;
 import sensornet.imports.cell.Stamp;
 import sensornet.imports.cell.TimeText;
 import sensornet.imports.cell.Title;
-import sensornet.imports.cell.ZoneText;
 import sensornet.imports.file.TextRecord;
 
 /** Reads a time that is spread over columns of numbers, such as "Year, Month, Day, Hour, Minute". */
@@ -123,7 +123,7 @@ final class TimeParts {
 
     /** Whether the title is just a time zone, such as MST. NREL's weather files title their hour column that way. */
     private static boolean isZone(Title title) {
-        return title.words().size() == 1 && !ZoneText.find(title.text()).isEmpty();
+        return title.words().size() == 1 && !ZoneNames.find(title.text()).isEmpty();
     }
 
     private static Stamp readClock(TextRecord row, HourForm form, ColumnSurvey hour, ColumnSurvey minute, ColumnSurvey second) {

@@ -10,9 +10,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.NumberText.Mark;
-import sensornet.imports.cell.Title;
+import sensornet.internal.quantity.MissingValues;
+import sensornet.internal.quantity.TitleWords;
 import sensornet.sensor.source.FieldNames;
-import sensornet.sensor.source.NoValueCodes;
 import sensornet.sensor.source.Quantity;
 
 /** One quantity in a table column: how it is imported, and statistics on its cells. The planning steps fill it in one by one. */
@@ -62,7 +62,7 @@ final class ValueColumn {
         this.values = values;
         this.rule = rule;
         String own = column.title().text().startsWith(prefix) ? column.title().text().substring(prefix.length()) : column.title().text();
-        String bare = Title.withoutSerials(values.label().isEmpty() ? own : values.label());
+        String bare = TitleWords.withoutSerials(values.label().isEmpty() ? own : values.label());
         boolean includesUnit = unit.isEmpty() || ('_' + FieldNames.of(bare)).endsWith('_' + FieldNames.of(unit));
         title = includesUnit ? bare : (bare + " (" + unit + ")").strip();
         measure = Measure.of(bare, unit);
@@ -212,7 +212,7 @@ final class ValueColumn {
         if (!codes.isEmpty() && codes.contains(number.value())) {
             return null;
         }
-        if (isChecked && isGrouped && NoValueCodes.is(number.digits(), name)) {
+        if (isChecked && isGrouped && MissingValues.isKnownCode(number.digits(), name)) {
             return null; // The first pass read -9,999 as -9.999, and so missed this code.
         }
         return isConverted() || isScaled() ? converted(number.digits()) : number;

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import sensornet.internal.quantity.TitleMeaning;
 import sensornet.payload.QuantityNames;
 import sensornet.sensor.source.FieldNames;
 import sensornet.sensor.source.Quantity;
@@ -93,7 +94,7 @@ final class ValueColumns {
         }
         String title = column.title().text();
         // An EasyLog file titles its row number column with the logger's name, which may look like a quantity: "Temp 3".
-        boolean leads = column.index() == 0 && table.head().anchor() > 0 && column.countsByOne() && !Measure.hasUnit(title);
+        boolean leads = column.index() == 0 && table.head().anchor() > 0 && column.countsByOne() && !TitleMeaning.hasUnit(title);
         boolean isUnitOrEmpty = title.matches("[^#]*[%\u00b0].*|");
         return leads || (column.title().is(Vocabulary.ROW_NUMBER) && !isUnitOrEmpty && !Measure.isKnown(title));
     }

@@ -9,7 +9,6 @@ import java.util.Set;
 import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.NumberText.Mark;
 import sensornet.internal.quantity.MissingValues;
-import sensornet.sensor.source.NoValueCodes;
 
 /** Statistics on one quantity's numbers in a table. They cover a whole column, or its rows that share a label and unit. */
 final class ValueSurvey {
@@ -38,7 +37,7 @@ final class ValueSurvey {
         double value = number.value();
         marks.add(number.mark());
         if (suspects.size() < MAX_SUSPECTS
-                && (MissingValues.isSuspect(value) || (value <= -127 && NoValueCodes.is(number.digits(), "")))) {
+                && (MissingValues.isSuspect(value) || (value <= -127 && MissingValues.isKnownCode(number.digits(), "")))) {
             suspects.putIfAbsent(value, number.digits());
             return;
         }

@@ -8,10 +8,6 @@ import sensornet.sensor.source.Quantity;
 
 /** Keywords that indicate a column's role in a table. They count for less than the form of its cells and its unit. */
 final class Vocabulary {
-    static final Pattern TEMPERATURE = TitleWords.TEMPERATURE;
-    static final Pattern HUMIDITY = TitleWords.HUMIDITY;
-    static final Pattern OF_LOGGER = TitleWords.OF_LOGGER;
-    static final Pattern MEASURED = TitleWords.MEASURED;
     /** Identifies a thermostat's table. There, a bare "temperature" is the set point if a room temperature changes more often. */
     static final Pattern THERMOSTAT = Pattern.compile("hvac|heating|cooling|thermostat|valve");
     static final Pattern OF_ROOM = Pattern.compile("room|local|indoor|inside");
@@ -20,7 +16,7 @@ final class Vocabulary {
     /** Marks a weather station's auxiliary measurements, as opposed to its main, outdoor ones. */
     static final Pattern AUXILIARY = Pattern.compile("in|indoor|inside|innen|interieure?|soil|boden|water|extra|leaf");
     /** Familiar qualifiers, such as a place or depth. A lower-ranked temperature with only these usually causes no question. */
-    static final Pattern SECONDARY = Pattern.compile(OUTDOOR + "|" + OF_ROOM + "|" + AVERAGE + "|" + MEASURED + "|" + AUXILIARY
+    static final Pattern SECONDARY = Pattern.compile(OUTDOOR + "|" + OF_ROOM + "|" + AVERAGE + "|" + TitleWords.MEASURED + "|" + AUXILIARY
             + "|int(?:ernal)?|device|logger|ground|\\d+|[a-z]|[cm]m|ft");
     /** Power supply words. They show that a title without a unit, such as "Temp sensor battery", is not a temperature. */
     static final Pattern POWER_SUPPLY = Pattern.compile("batt?(?:ery|erie|eria)?|volt(?:age|s)?|power");

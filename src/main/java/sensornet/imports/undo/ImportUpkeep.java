@@ -55,7 +55,7 @@ final class ImportUpkeep implements Logbook.Listener {
         if (!isScheduled.getAndSet(true)) {
             executor.execute(() -> {
                 isScheduled.set(false);
-                append(old::restoreUndone); // Every host does this, because the watcher host may run an earlier release.
+                append(old::restoreUndone);
                 if (logbook.roster().isWatcher()) {
                     fold(); // An earlier release may have left many imports uncompacted.
                 }

@@ -107,6 +107,6 @@ public final class HostReports {
 
     private static String field(Finding finding) {
         return String.join("\n", finding.kind(), finding.severity().word(), finding.subject(), finding.text(), finding.remedy())
-                + (finding.candidates().isEmpty() ? "" : "\n" + String.join(" ", finding.candidates())); // Older releases skip this part.
+                + (finding.candidates().isEmpty() ? "" : "\n" + String.join(" ", finding.candidates()));
     }
 }

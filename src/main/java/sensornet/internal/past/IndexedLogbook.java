@@ -10,7 +10,7 @@ import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.Roster;
 
-/** Pairs a logbook with the index of its file. {@link Logbook} is released API, so it cannot gain a method for the index. */
+/** Pairs a logbook with the index of its file. The replicated logbook is pure, so it cannot read that file itself. */
 public record IndexedLogbook(Logbook logbook, Past.Indexed index) implements Logbook, Past.Indexed {
     @Override
     public <R> R ask(Function<Past, R> query) {

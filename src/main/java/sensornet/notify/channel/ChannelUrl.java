@@ -111,13 +111,9 @@ final class ChannelUrl {
     /** Returns the targets listed in the path segments and in {@code to=}. */
     List<String> targets() {
         List<String> targets = new ArrayList<>();
-        path.forEach(segment -> targets.addAll(list(segment)));
-        targets.addAll(list(parameter("to")));
+        path.forEach(segment -> targets.addAll(UserText.list(segment)));
+        targets.addAll(UserText.list(parameter("to")));
         return targets;
-    }
-
-    static List<String> list(String text) {
-        return UserText.list(text);
     }
 
     /** Returns the first non-empty value among these parameters, or "". Also marks the names as known, so that they are not rejected. */

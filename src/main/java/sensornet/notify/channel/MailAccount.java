@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sensornet.base.text.UserText;
 
 /** The SMTP server and login from a {@code mailto://} URL. Well-known providers need only the user and the password. */
 final class MailAccount {
@@ -73,7 +74,7 @@ final class MailAccount {
         String own = ownAddress(user, domain.host());
         login = wantsAddressAsLogin(host, domain.host()) ? own : user;
         require(!url.parameter("reply").equalsIgnoreCase("yes"), "reply=yes is only for ntfy buttons: for mail, give a Reply-To address");
-        replyTo = ChannelUrl.list(url.parameter("reply")).stream().map(MailAccount::address).toList();
+        replyTo = UserText.list(url.parameter("reply")).stream().map(MailAccount::address).toList();
 
         String sender = url.parameter("from");
         String name = url.parameter("name");

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import sensornet.alarm.Notice;
+import sensornet.base.text.UserText;
 import sensornet.internal.message.Errand;
 import sensornet.internal.message.SummaryHooks;
 import sensornet.notify.delivery.ChannelSpec.Kind;
@@ -45,8 +46,8 @@ final class MailSender extends ReadableSender {
             ChannelUrl.require(!account.anonymous, "has no recipient: add ?to=ADDRESS");
             receivers.add(account.from);
         }
-        receivers.addAll(ChannelUrl.list(url.parameter("cc")));
-        receivers.addAll(ChannelUrl.list(url.parameter("bcc")));
+        receivers.addAll(UserText.list(url.parameter("cc")));
+        receivers.addAll(UserText.list(url.parameter("bcc")));
         return receivers.stream().<Sender>map(receiver -> new MailSender(account, login, MailAccount.address(receiver))).toList();
     }
 

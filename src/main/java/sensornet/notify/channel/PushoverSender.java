@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import sensornet.alarm.Notice;
+import sensornet.base.text.MessageText;
 import sensornet.internal.message.ButtonTap;
 import sensornet.internal.message.ChannelTraits;
 import sensornet.internal.message.Errand;
@@ -184,7 +184,7 @@ final class PushoverSender extends ReadableSender {
     /** Handles an emergency's status. An acknowledgement is credited to the device, as {@code acknowledged_by} is a secret key. */
     private SendResult onReceipt(ServiceAnswer.Emergency emergency, Map<?, ?> json, Errand.Context context) {
         if (YES.equals(json.get("acknowledged"))) {
-            String device = Notice.line(Problems.quote(json.get("acknowledged_by_device"), token, user), MAX_DEVICE);
+            String device = MessageText.line(Problems.quote(json.get("acknowledged_by_device"), token, user), MAX_DEVICE);
             long timeMs = json.get("acknowledged_at") instanceof Double seconds ? (long) (seconds * 1_000) : 0;
             context.tapped(new ButtonTap(ButtonTap.Button.ACKNOWLEDGE, emergency.alarms(), device, timeMs, true));
             return SendResult.SENT;

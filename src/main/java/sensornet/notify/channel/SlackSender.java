@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import sensornet.alarm.Notice;
+import sensornet.base.text.UserText;
 import sensornet.json.JsonWriter;
 import sensornet.notify.delivery.SendResult;
 
@@ -32,7 +33,7 @@ final class SlackSender extends ChatSender {
 
     static List<Sender> of(ChannelUrl url) {
         String token = url.parameter("token");
-        List<String> parts = new ArrayList<>(ChannelUrl.list((token.isEmpty() ? url.authority : token).replace('/', ',')));
+        List<String> parts = new ArrayList<>(UserText.list((token.isEmpty() ? url.authority : token).replace('/', ',')));
         parts.addAll(url.targets());
         boolean isBot = !parts.isEmpty() && parts.get(0).startsWith("xox");
         int tokens = isBot ? 1 : 3;

@@ -5,6 +5,7 @@ import static sensornet.notify.channel.ChannelUrl.require;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import sensornet.base.text.UserText;
 import sensornet.json.JsonWriter;
 import sensornet.notify.delivery.SendResult;
 
@@ -19,9 +20,9 @@ final class TeamsSender extends ChatSender {
     }
 
     static List<Sender> of(ChannelUrl url) {
-        List<String> parts = new ArrayList<>(ChannelUrl.list(url.parameter("id", "workflow")));
+        List<String> parts = new ArrayList<>(UserText.list(url.parameter("id", "workflow")));
         parts.addAll(url.targets());
-        parts.addAll(ChannelUrl.list(url.parameter("sig", "signature")));
+        parts.addAll(UserText.list(url.parameter("sig", "signature")));
         require(parts.size() == 2 && parts.stream().allMatch(part -> part.matches("[\\w-]{1,200}")),
                 "must be workflows://HOST[:PORT]/WORKFLOW/SIGNATURE, or the https:// URL that Teams provides");
         String route = url.parameter("route");

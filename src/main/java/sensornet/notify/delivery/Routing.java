@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import sensornet.alarm.Notice;
+import sensornet.base.text.MessageText;
 import sensornet.base.text.UserText;
 import sensornet.notify.delivery.ChannelSpec.Kind;
 import sensornet.notify.delivery.SendResult.Verdict;
@@ -45,7 +46,8 @@ final class Routing {
 
         /** Returns the message with a note that explains why a stand-in channel gets it. */
         Notice explained(Notice n) {
-            String note = Notice.line(" (The rule has lost its channel " + String.join(", ", lost) + ": no running host has it.)", 300);
+            String note = MessageText.line(" (The rule has lost its channel " + String.join(", ", lost) + ": no running host has it.)",
+                    300);
             return n.withNote(note);
         }
     }

@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 import sensornet.internal.calibration.Calibration;
 import sensornet.internal.calibration.TemperatureOffsets.Offset;
+import sensornet.internal.quantity.MissingValues;
 import sensornet.payload.Numbers;
-import sensornet.sensor.source.NoValueCodes;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Range;
 import sensornet.sensor.source.Reading;
@@ -98,7 +98,7 @@ public final class Gate {
                     + (given == null ? ", all that " + known.of() + " can give" : ", the range given") + ": not recorded" + allow(r, quantity));
             return "";
         }
-        if (given == null && known == Ranges.PROGRAM && NoValueCodes.is(text, quantity.column)) {
+        if (given == null && known == Ranges.PROGRAM && MissingValues.isKnownCode(text, quantity.column)) {
             spells.bad(what, what + " " + text + " " + quantity.unit + " is what a probe says that does not answer: not recorded"
                     + allow(r, quantity));
             return "";

@@ -10,11 +10,6 @@ public final class Reception {
     private Reception() {
     }
 
-    /** Returns whether the extra field describes reception, and so can differ between two copies of the same message. */
-    public static boolean describes(String quantity) {
-        return ColumnMeaning.isReception(quantity);
-    }
-
     /**
      * Returns the reading's values by column name, without the reception fields, for detecting duplicate messages. If the reading has only
      * reception fields, they are its measurements (as with a noise meter), and all are kept.
@@ -32,7 +27,7 @@ public final class Reception {
     /** Like {@link #measured(Reading)}, for values that are already keyed by column name. */
     public static SortedMap<String, String> measured(Map<String, String> all) {
         SortedMap<String, String> values = new TreeMap<>(all);
-        values.keySet().removeIf(Reception::describes);
+        values.keySet().removeIf(ColumnMeaning::isReception);
         return values.isEmpty() ? new TreeMap<>(all) : values;
     }
 }

@@ -19,7 +19,6 @@ import sensornet.payload.QuantityNames;
 import sensornet.sensor.source.FieldNames;
 import sensornet.sensor.source.FieldRules;
 import sensornet.sensor.source.FormerIds;
-import sensornet.sensor.source.NoValueCodes;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Range;
 import sensornet.sensor.source.Reading;
@@ -193,7 +192,7 @@ final class NamedFields {
         boolean hasNoRange = isStdin || unit == null;
         String name = field.meaning().name();
         String digits = Numbers.isNumber(field.text()) ? field.text() : DEGREES.matcher(field.text()).replaceFirst("");
-        return hasNoRange && NoValueCodes.is(field.text(), name)
+        return hasNoRange && MissingValues.isKnownCode(field.text(), name)
                 || (hasNoRange || unit.quantity() == Quantity.TEMPERATURE) && Numbers.isNumber(digits)
                 && MissingValues.isCodeAlone(Double.parseDouble(digits), name, FieldTitles.of(name).quantity()) && !isAdmitted(id, field)
                 && !(Double.compare(Double.parseDouble(digits), MissingValues.CUT_PROBE_F) == 0 && Quantities.saysCelsius(field, line));

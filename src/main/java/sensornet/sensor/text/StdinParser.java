@@ -23,7 +23,6 @@ import sensornet.payload.Numbers;
 import sensornet.payload.Payload;
 import sensornet.payload.Times;
 import sensornet.sensor.source.FormerIds;
-import sensornet.sensor.source.NoValueCodes;
 import sensornet.sensor.source.PayloadBuffer;
 import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SensorOptions;
@@ -174,7 +173,7 @@ final class StdinParser implements LinePump.Lines {
         }
         double value = Numbers.value(b, from, to);
         return MissingValues.isSuspect(value)
-                || value < 0 && NoValueCodes.is(new String(b, from, to - from, StandardCharsets.US_ASCII), "");
+                || value < 0 && MissingValues.isKnownCode(new String(b, from, to - from, StandardCharsets.US_ASCII), "");
     }
 
     private static boolean is(byte delimiter, byte[] b, int at, int to) {

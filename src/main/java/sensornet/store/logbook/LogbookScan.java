@@ -14,10 +14,8 @@ import sensornet.store.file.FileView;
 
 /**
  * The result of a read-only scan of a logbook file, which a peer may be writing. An unfinished last line does not count as damage.
- *
- * @param firstDamage the offset of the first damaged line, or -1 if there is none
  */
-public record LogbookScan(long events, long damagedLines, long firstDamage) {
+public record LogbookScan(long events, long damagedLines) {
 
     /**
      * Reads the logbook in a peer's directory until {@code reader} returns false. A missing file counts as empty.
@@ -32,7 +30,7 @@ public record LogbookScan(long events, long damagedLines, long firstDamage) {
             }
             return scan;
         } catch (NoSuchFileException e) {
-            return new LogbookScan(0, 0, -1);
+            return new LogbookScan(0, 0);
         }
     }
 
@@ -45,16 +43,15 @@ public record LogbookScan(long events, long damagedLines, long firstDamage) {
         LogbookLines lines = new LogbookLines(file, 0, file.size());
         long events = 0;
         long damaged = 0;
-        long first = -1;
         boolean wanted = true;
         while (wanted && lines.next()) {
             if (lines.type() == LogbookLines.Type.EVENT) {
                 events++;
                 wanted = reader.test(lines.event());
-            } else if (lines.type() == LogbookLines.Type.DAMAGED && damaged++ == 0) {
-                first = lines.offset();
+            } else if (lines.type() == LogbookLines.Type.DAMAGED) {
+                damaged++;
             }
         }
-        return new LogbookScan(events, damaged, first);
+        return new LogbookScan(events, damaged);
     }
 }

@@ -63,7 +63,7 @@ class RecentRunsTest {
     private void addFetched(int count, int bytesEach) {
         byte[] payloads = new byte[bytesEach];
         for (int n = 1; n <= count; n++) {
-            runs.add(new Entries(n, new Run(A, n, 1, payloads, false)), true);
+            runs.add(new Entries(n, new Run(A, n, 1, payloads, false, null)), true);
         }
     }
 

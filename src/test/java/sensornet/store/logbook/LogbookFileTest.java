@@ -118,12 +118,12 @@ class LogbookFileTest {
     void damagedLineIsMovedToASeparateFileAndTheOtherEventsAreKept() throws IOException {
         String text = new String(withEvents(200), US_ASCII);
         disk.put(NAME, text.replace("|freezer-1||", "|freezer-7||").getBytes(US_ASCII));
-        assertEquals(new LogbookScan(199, 1, text.indexOf('\n') + 1), LogbookScan.of(disk.open(NAME), event -> true));
+        assertEquals(new LogbookScan(199, 1), LogbookScan.of(disk.open(NAME), event -> true));
         LogbookFile file = open();
         assertEquals(churnTexts(1, 2, 200), found);
         assertEquals(churnTexts(1, 151, 200), file.read(149));
         assertThat(new String(disk.content(LogbookFile.DAMAGED), US_ASCII)).contains("|freezer-7||");
-        assertEquals(new LogbookScan(199, 0, -1), LogbookScan.of(disk.open(NAME), event -> true));
+        assertEquals(new LogbookScan(199, 0), LogbookScan.of(disk.open(NAME), event -> true));
     }
 
     private long lostOf(byte[] content) throws IOException {

@@ -36,7 +36,7 @@ public final class LogbookFuzz {
                 assertHolds(read.addAll(file.read(read.size())), "nothing is read at " + read.size());
             }
             assertHolds(read.equals(found), "other events are read than were found");
-            assertHolds(LogbookScan.of(disk.open(LogbookFile.NAME), event -> true).equals(new LogbookScan(log.end(), 0, -1)), "not whole");
+            assertHolds(LogbookScan.of(disk.open(LogbookFile.NAME), event -> true).equals(new LogbookScan(log.end(), 0)), "not whole");
         } catch (IOException e) {
             assertHolds(e.getMessage().contains("later version"), e.toString());
         }

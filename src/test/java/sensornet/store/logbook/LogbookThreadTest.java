@@ -79,6 +79,6 @@ class LogbookThreadTest {
             assertEquals("stored 1", next());
             assertNull(thread.trouble());
         }
-        assertEquals(new LogbookScan(1, 0, -1), LogbookScan.of(disk.open(LogbookFile.NAME), event -> true));
+        assertEquals(new LogbookScan(1, 0), LogbookScan.of(disk.open(LogbookFile.NAME), event -> true));
     }
 }
