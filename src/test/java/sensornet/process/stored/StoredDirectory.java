@@ -1,0 +1,45 @@
+package sensornet.process.stored;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import sensornet.process.PeerProcess;
+import sensornet.process.Peers;
+
+/** The data directory that a release wrote in a scenario. */
+record StoredDirectory(Release release, Scenario scenario) {
+    /** Returns the directory of each release that should have one. A missing file makes its test fail. */
+    static Stream<StoredDirectory> of(Scenario scenario) {
+        return Release.stored().stream().filter(scenario::isStoredFor).map(release -> new StoredDirectory(release, scenario));
+    }
+
+    /** Copies the directory to where {@link #start} expects it, and returns the copy. */
+    Path unpack(Peers peers) throws IOException {
+        Path data = Files.createDirectories(peers.dir().resolve("data"));
+        Archive.unpack(release.archive(scenario), data);
+        return data.resolve(Host.ID);
+    }
+
+    /** Starts the current build on the copy, and waits until it is ready. */
+    Host start(Peers peers, String... more) throws IOException {
+        List<String> options = Stream.concat(scenario.options().stream(), Stream.of(more)).toList();
+        return Host.launch(peers, Host.ID, PeerProcess.Launch.PLAIN, true, options).awaitReady();
+    }
+
+    Host open(Peers peers, String... more) throws IOException {
+        unpack(peers);
+        return start(peers, more);
+    }
+
+    List<Expectation> expectations() throws IOException {
+        Corrections corrections = new Corrections();
+        return Expectation.read(release.expected(scenario)).stream().map(each -> corrections.apply(release, each)).toList();
+    }
+
+    @Override
+    public String toString() {
+        return release + "/" + scenario.name();
+    }
+}
