@@ -27,9 +27,12 @@ final class Devices implements Scenario {
             "{'sensor':'tunnel','high_tunnel_temp':4.5,'high_tunnel_temp_max':9}",
             "{'sensor':'listed','sensors':[{'type':'temperature','v':2.9,'current':-18.5}]}",
             "{'sensor':'pair','DS18B20-1':{'Temperature':41},'DS18B20-2':{'Temperature':-4},'TempUnit':'F'}",
+            // Tasmota renumbers its probes when one is missing.
+            "{'sensor':'tasmota','DS18B20-1':{'Id':'0000A1000022','Temperature':-23}}",
+            "{'sensor':'tasmota','DS18B20-1':{'Id':'0000A1000011','Temperature':-18},'DS18B20-2':{'Id':'0000A1000022','Temperature':-22}}",
             "{'sensor':'nested','temp':4,'timestamp':{'value':1740808800}}",
             "{'sensor':'damp','temperature_F':41,'dewpoint':30,'TempUnit':'F'}",
-            "loft,type=temperature,unit=C value=23.5");
+            "temperature,sensor_id=cellar,unit=C value=11.5");
 
     @Override
     public String name() {

@@ -18,7 +18,7 @@ final class FieldChoices implements Scenario {
 
     @Override
     public boolean isStoredFor(Release release) {
-        return release.is("0.3.0", "0.6.0", "0.8.0", "0.9.0", "0.10.0");
+        return release.is("0.3.0", "0.4.0", "0.6.0", "0.8.0", "0.9.0", "0.10.0");
     }
 
     /** Returns two readings with the same label, the second at the given time and temperature. */
@@ -34,10 +34,17 @@ final class FieldChoices implements Scenario {
                 + item.formatted(second + 2, "Deep", -30) + "]}";
     }
 
+    /** Returns readings of two probes that have numbers as well as labels. */
+    static String numberedBatch(long second) {
+        String item = "{'ts':%s,'channel':%s,'label':'%s','temp':-20}";
+        return "{'readings':[" + item.formatted(second, 1, "Chest") + ',' + item.formatted(second + 1, 2, "Deep") + "]}";
+    }
+
     @Override
     public void write(Recording recording) throws IOException {
         Host host = switch (recording.release().version()) {
             case "0.3.0" -> extraField(recording);
+            case "0.4.0" -> secondTemperature(recording);
             case "0.6.0" -> guessedUnit(recording);
             case "0.8.0" -> setPoint(recording);
             case "0.9.0" -> missingFields(recording);
@@ -51,6 +58,14 @@ final class FieldChoices implements Scenario {
         Host host = recording.start(Host.ID, List.of());
         host.send("fz1", COLD);
         host.post("/alarms/add", "{'rule':'fz* freezer_temp above -15'}");
+        return host;
+    }
+
+    private static Host secondTemperature(Recording recording) throws IOException {
+        Host host = recording.start(Host.ID, List.of());
+        host.send("frame1", "{'box_temp':16.5}");
+        host.send("frame1", "{'bed_temp':2.5}");
+        host.post("/alarms/add", "{'rule':'frame* below 0'}");
         return host;
     }
 
@@ -85,6 +100,7 @@ final class FieldChoices implements Scenario {
     private static Host ambiguousFields(Recording recording) throws IOException {
         Host host = recording.start(Host.ID, List.of(CONTACT_MAP));
         host.send("gw", gatewayBatch(recording.now().getEpochSecond() - 9));
+        host.send("hub", numberedBatch(recording.now().getEpochSecond() - 9));
         host.send("replaced", "{'temp_current':-20}");
         host.send("replaced", "{'temp':-20}");
         host.send("stat", "{'temp_current':-20}");

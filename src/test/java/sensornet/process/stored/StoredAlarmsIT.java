@@ -46,6 +46,9 @@ class StoredAlarmsIT {
             if (stored.release().isAtLeast("0.4.0")) {
                 assertEquals(List.of("attic temperature_c=29.5"), InputRows.of(host, "{'sensor':'attic','temperature':30}"));
             }
+            if (stored.release().isAtLeast("0.6.0")) {
+                assertProbesAreStillAPair(host);
+            }
             if (stored.release().isAtLeast("0.5.0")) {
                 assertRetirementCanBeUndone(host);
             }
@@ -98,6 +101,13 @@ class StoredAlarmsIT {
         host.send("fz-open", "{'temperature':-20}");
         Await.until("the siren gets the all-clear",
                 () -> siren.requests().stream().map(StandIn.Got::body).anyMatch(body -> body.contains(id) && body.contains("\"cleared\"")));
+    }
+
+    /** A probe that is not in a pair would count as replaced by the one that still reports. */
+    private static void assertProbesAreStillAPair(Host host) {
+        host.send("pair-a", "{'temperature':5}");
+        host.await("/sensors?match=Vaccines", "'temperature_c':5");
+        assertThat(host.get("/sensors?match=Vaccines")).contains("\"id\":\"pair-a\"", "\"id\":\"pair-b\"");
     }
 
     private static void assertRetirementCanBeUndone(Host host) throws IOException {

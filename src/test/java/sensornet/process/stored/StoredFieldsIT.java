@@ -66,6 +66,27 @@ class StoredFieldsIT {
     }
 
     @Test
+    void upgradeDoesNotExtendARuleToASecondTemperatureThatAlreadyHasItsColumn() throws IOException {
+        Host host = fieldsOf("0.4.0").open(peers);
+        for (String sensor : List.of("frame1", "frame2")) {
+            host.send(sensor, "{'box_temp':16.5}");
+            host.send(sensor, "{'bed_temp':-2.5}");
+        }
+        awaitAlarms(host, "frame2");
+    }
+
+    @Test
+    void probesThatAreAlreadySeparateSensorsKeepTheirIdsWhenTheirLabelsAreMapped() throws IOException {
+        Host host = fieldsOf("0.10.0").open(peers, "--sensor-option=hub:map=label:name");
+        Question ids = Question.of("/readings?quantity=temperature_c", "csv", "sensor_id");
+        List<String> before = ids.ask(host);
+        host.send("hub", FieldChoices.numberedBatch(Instant.now().getEpochSecond() - 3));
+        host.send("last", "{'temp':0}");
+        host.await("/readings", "last");
+        assertThat(ids.ask(host)).filteredOn(id -> id.startsWith("hub")).hasSize(4).isSubsetOf(before);
+    }
+
+    @Test
     void upgradeKeepsAGuessedUnitAndShowsAFindingUntilTheFieldIsMapped() throws IOException {
         StoredDirectory stored = fieldsOf("0.6.0");
         Host host = stored.open(peers);
