@@ -46,11 +46,16 @@ final class Devices implements Scenario {
 
     @Override
     public List<String> options() {
-        return List.of("--sensor-interval", "60m",
+        return List.of(
                 // Release 0.1.0 appended "-1" to the id of the first of several sources.
-                "--sensor", "exec:echo '{\"temperature_C\":21.5}'",
+                "--sensor", printing("{'temperature_C':21.5}"),
                 // It also added no checksum to an id from which it had removed characters.
-                "--sensor", "radio=exec:echo '{\"model\":\"Acme Rain/2\",\"id\":9,\"channel\":1,\"temperature_C\":5.5}'");
+                "--sensor", "radio=" + printing("{'model':'Acme Rain/2','id':9,'channel':1,'temperature_C':5.5}"));
+    }
+
+    /** Returns a source that gives one reading, and then outlasts the test. */
+    private static String printing(String json) {
+        return "follow:echo '" + json.replace('\'', '"') + "'; exec sleep 300";
     }
 
     @Override

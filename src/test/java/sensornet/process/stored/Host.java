@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import sensornet.FreePorts;
 import sensornet.process.Await;
 import sensornet.process.PeerProcess;
@@ -47,7 +48,14 @@ final class Host {
         if (Files.exists(data.resolve(KEY_FILE))) {
             options.addAll(List.of("--key-file", data.resolve(KEY_FILE).toString()));
         }
-        return new Host(peers.startAt(data, id, launch, options), devicePort);
+        return new Host(peers.startAt(data, id, withMoreHeap(launch), options), devicePort);
+    }
+
+    /** The usual heap of a test's peer is too small for the wide rows of {@link Sealed}. */
+    private static PeerProcess.Launch withMoreHeap(PeerProcess.Launch launch) {
+        List<String> jvm = new ArrayList<>(launch.jvm());
+        jvm.add("-Xmx256m");
+        return new PeerProcess.Launch(launch.command(), jvm, launch.program());
     }
 
     Host awaitReady() {
@@ -119,8 +127,6 @@ final class Host {
     }
 
     private HttpResponse<String> request(String path, String json) {
-        // The token is read after the address is logged, because the peer writes the file while it starts.
-        process.httpAddress();
         return request(changeToken(), path, json);
     }
 
@@ -144,6 +150,7 @@ final class Host {
     }
 
     private static HttpResponse<String> exchange(HttpRequest.Builder request) {
-        return CLIENT.sendAsync(request.timeout(Await.PATIENCE).build(), HttpResponse.BodyHandlers.ofString()).join();
+        return CLIENT.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                .orTimeout(Await.PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
     }
 }

@@ -76,12 +76,7 @@ final class Recording {
     /** Starts a host through the command {@code wrapper}, if that is not empty, and returns at once. */
     Host launch(String id, List<String> wrapper, List<String> options) throws IOException {
         List<String> command = Stream.concat(wrapper.stream(), environment().stream()).toList();
-        return Host.launch(peers, id, withHeap(command), since("0.3.0"), options);
-    }
-
-    /** The usual heap of a test's peer is too small for the rows of {@link Sealed}. */
-    private PeerProcess.Launch withHeap(List<String> command) {
-        return new PeerProcess.Launch(command, Stream.concat(program.jvm().stream(), Stream.of("-Xmx256m")).toList(), program.program());
+        return Host.launch(peers, id, new PeerProcess.Launch(command, program.jvm(), program.program()), since("0.3.0"), options);
     }
 
     /** Runs a command of the old release in {@link #folder}, and returns its output. */
