@@ -60,7 +60,7 @@ final class Devices implements Scenario {
 
     @Override
     public void write(Recording recording) throws IOException {
-        Host host = recording.start(Host.ID, options());
+        StoredHost host = recording.start(StoredHost.ID, options());
         Await.until("both programs have a row", () -> host.process().csv().rowCount() == 2);
         for (WrittenRows.Row row : host.process().csv().rows()) {
             // The current build runs each program once more when it starts.

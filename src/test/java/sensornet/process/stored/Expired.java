@@ -24,7 +24,7 @@ final class Expired implements Scenario {
 
     @Override
     public void write(Recording recording) throws IOException {
-        Host host = recording.start(Host.ID, List.of("--keep-for", "10d"));
+        StoredHost host = recording.start(StoredHost.ID, List.of("--keep-for", "10d"));
         host.record(lines(Recording.START.minus(Duration.ofDays(30))));
         host.process().feed(lines(Recording.START.minus(Duration.ofHours(1))));
         host.await("/readings?from=" + 2 * ROWS, "attic");

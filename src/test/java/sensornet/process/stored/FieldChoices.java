@@ -42,7 +42,7 @@ final class FieldChoices implements Scenario {
 
     @Override
     public void write(Recording recording) throws IOException {
-        Host host = switch (recording.release().version()) {
+        StoredHost host = switch (recording.release().version()) {
             case "0.3.0" -> extraField(recording);
             case "0.4.0" -> secondTemperature(recording);
             case "0.6.0" -> guessedUnit(recording);
@@ -54,23 +54,23 @@ final class FieldChoices implements Scenario {
         host.stop();
     }
 
-    private static Host extraField(Recording recording) throws IOException {
-        Host host = recording.start(Host.ID, List.of());
+    private static StoredHost extraField(Recording recording) throws IOException {
+        StoredHost host = recording.start(StoredHost.ID, List.of());
         host.send("fz1", COLD);
         host.post("/alarms/add", "{'rule':'fz* freezer_temp above -15'}");
         return host;
     }
 
-    private static Host secondTemperature(Recording recording) throws IOException {
-        Host host = recording.start(Host.ID, List.of());
+    private static StoredHost secondTemperature(Recording recording) throws IOException {
+        StoredHost host = recording.start(StoredHost.ID, List.of());
         host.send("frame1", "{'box_temp':16.5}");
         host.send("frame1", "{'bed_temp':2.5}");
         host.post("/alarms/add", "{'rule':'frame* below 0'}");
         return host;
     }
 
-    private static Host guessedUnit(Recording recording) throws IOException {
-        Host host = recording.start(Host.ID, List.of());
+    private static StoredHost guessedUnit(Recording recording) throws IOException {
+        StoredHost host = recording.start(StoredHost.ID, List.of());
         host.send("bed", "{'temp_bed1F':41}");
         host.send("shed", "{'temp_bed1F':41}");
         host.post("/alarms/add", "{'rule':'bed below 0'}");
@@ -78,15 +78,15 @@ final class FieldChoices implements Scenario {
         return host;
     }
 
-    private static Host setPoint(Recording recording) throws IOException {
-        Host host = recording.start(Host.ID, List.of());
+    private static StoredHost setPoint(Recording recording) throws IOException {
+        StoredHost host = recording.start(StoredHost.ID, List.of());
         host.send("hall", THERMOSTAT);
         host.post("/alarms/add", "{'rule':'hall below 4'}");
         return host;
     }
 
-    private static Host missingFields(Recording recording) throws IOException {
-        Host host = recording.start(Host.ID, List.of(BED_MAP));
+    private static StoredHost missingFields(Recording recording) throws IOException {
+        StoredHost host = recording.start(StoredHost.ID, List.of(BED_MAP));
         host.send("hall", "{'temperature':9,'current_temperature':-20}");
         host.send("bed", "{'temperature':12,'bed_temperature':-20}");
         host.send("fz1", "{'temp_current':-20}");
@@ -97,8 +97,8 @@ final class FieldChoices implements Scenario {
         return host;
     }
 
-    private static Host ambiguousFields(Recording recording) throws IOException {
-        Host host = recording.start(Host.ID, List.of(CONTACT_MAP));
+    private static StoredHost ambiguousFields(Recording recording) throws IOException {
+        StoredHost host = recording.start(StoredHost.ID, List.of(CONTACT_MAP));
         host.send("gw", gatewayBatch(recording.now().getEpochSecond() - 9));
         host.send("hub", numberedBatch(recording.now().getEpochSecond() - 9));
         host.send("replaced", "{'temp_current':-20}");

@@ -17,7 +17,7 @@ final class InputRows {
     }
 
     /** Returns each recorded value as {@code SENSOR COLUMN=VALUE}. The list is empty if the host rejects the line. */
-    static List<String> of(Host host, String line) throws IOException {
+    static List<String> of(StoredHost host, String line) throws IOException {
         long before = host.get("/readings?format=json").lines().count();
         String path = "/readings?format=json&from=" + (before + 1);
         // A line may give any number of rows, so a second line marks their end.

@@ -14,7 +14,7 @@ import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
 import sensornet.process.stored.Expectation.Match;
 
-/** The alarms and notifications of the {@link Lab}. The id of each freezer says what has become of it at the end. */
+/** The alarms and notifications of the {@link LabScenario}. The id of each freezer says what has become of it at the end. */
 final class LabAlarms implements AutoCloseable {
     /** A channel that the owner removes while another host with that channel is off. */
     static final String HORN = "--notify=horn=run:true";
@@ -45,7 +45,7 @@ final class LabAlarms implements AutoCloseable {
         return options;
     }
 
-    void play(Host host) throws IOException {
+    void play(StoredHost host) throws IOException {
         FREEZERS.forEach(sensor -> reads(host, sensor, -20));
         host.post("/alarms/add", "{'rule':'fz* above -15 until -18'}");
         host.post("/alarms/add", "{'rule':'fz-retired below -30'}");
@@ -67,12 +67,12 @@ final class LabAlarms implements AutoCloseable {
         loseHosts(host);
     }
 
-    private static void addPeople(Host host) {
+    private static void addPeople(StoredHost host) {
         host.post("/people/add", "{'name':'Anna','after':'30m'}");
         host.post("/people/set", "{'name':'Anna','new_code':true}");
     }
 
-    private void sendMorningMessages(Host host) throws IOException {
+    private void sendMorningMessages(StoredHost host) throws IOException {
         host.post("/summary/add", MORNING);
         host.post("/summary/check", "{'by':'Maria'}");
         if (recording.since("0.9.0")) {
@@ -95,7 +95,7 @@ final class LabAlarms implements AutoCloseable {
         return ntfy.poll("").stream().filter(message -> String.valueOf(message.get("actions")).contains("Checked")).findFirst();
     }
 
-    private static void pairProbes(Host host) {
+    private static void pairProbes(StoredHost host) {
         List<String> probes = List.of("pair-a", "pair-b");
         for (String probe : probes) {
             reads(host, probe, 4);
@@ -108,7 +108,7 @@ final class LabAlarms implements AutoCloseable {
         });
     }
 
-    private void raiseAlarms(Host host) {
+    private void raiseAlarms(StoredHost host) {
         // This rule raises a silence alarm. If it came earlier, it would postpone the drill.
         host.post("/alarms/add", "{'rule':'attic humidity above 90 for 10m'}");
         for (String sensor : List.of("fz-thawed", "fz-acked", "fz-open", "fz-hidden")) {
@@ -122,9 +122,9 @@ final class LabAlarms implements AutoCloseable {
     }
 
     /** The host lab2 fails, and lab3 is retired after it has returned without its data and its channel. */
-    private void loseHosts(Host host) throws IOException {
-        Host second = recording.start("lab2", List.of(HORN, "--notify", "lamp=run:true"));
-        Host third = recording.start("lab3", List.of("--notify", "bell=run:true"));
+    private void loseHosts(StoredHost host) throws IOException {
+        StoredHost second = recording.start("lab2", List.of(HORN, "--notify", "lamp=run:true"));
+        StoredHost third = recording.start("lab3", List.of("--notify", "bell=run:true"));
         Peers.awaitOneGroup(List.of(host.process(), second.process(), third.process()));
         host.await("/logbook?kind=channels", "bell");
         third.stop();
@@ -140,7 +140,7 @@ final class LabAlarms implements AutoCloseable {
         awaitKinds(host, "host.gone");
     }
 
-    void playAfterRestart(Host host) throws IOException {
+    void playAfterRestart(StoredHost host) throws IOException {
         reads(host, "fz-open", -12);
         reads(host, "fz-acked", -12);
         reads(host, "fz-snoozed", -20);
@@ -164,7 +164,7 @@ final class LabAlarms implements AutoCloseable {
         }
     }
 
-    void expect(Host host) throws IOException {
+    void expect(StoredHost host) throws IOException {
         recording.expect(host, Match.EXACTLY, Question.of("/alarms", ".rules", "number rule quantity low high for_seconds by added"));
         recording.expectSome(host, Question.of("/alarms", ".alarms", "alarm kind sensor host rule since state acknowledgement"),
                 "limit . fz-(open|acked)|lab2");
@@ -184,11 +184,11 @@ final class LabAlarms implements AutoCloseable {
         }
     }
 
-    private static void reads(Host host, String sensor, int celsius) {
+    private static void reads(StoredHost host, String sensor, int celsius) {
         host.send(sensor, "{'temperature':" + celsius + "}");
     }
 
-    private static void awaitKinds(Host host, String... kinds) {
+    private static void awaitKinds(StoredHost host, String... kinds) {
         for (String kind : kinds) {
             Await.until("the logbook has " + kind, () -> host.get("/logbook?kind=" + kind).contains(kind));
         }

@@ -7,7 +7,7 @@ import java.util.List;
 import sensornet.process.stored.Expectation.Match;
 import sensornet.sensor.device.FakeSysfs;
 
-/** The wired probes of the {@link Lab}. One is named by an option, and one is added on the dashboard. */
+/** The wired probes of the {@link LabScenario}. One is named by an option, and one is added on the dashboard. */
 final class LabProbes {
     private static final String BY_OPTION = "28-0000075d1a01";
     private static final String ADDED = "28-0000075d1a02";
@@ -32,15 +32,15 @@ final class LabProbes {
                 "--sensor-option", "radio:shared=true");
     }
 
-    void play(Host host) {
+    void play(StoredHost host) {
         if (recording.since("0.12.0")) {
             host.await("/probes", ADDED);
-            host.post("/probes/add", "{'serial':'" + ADDED + "','host':'" + Host.ID + "'}");
+            host.post("/probes/add", "{'serial':'" + ADDED + "','host':'" + StoredHost.ID + "'}");
             host.await("/readings", ADDED);
         }
     }
 
-    void expect(Host host) throws IOException {
+    void expect(StoredHost host) throws IOException {
         if (recording.since("0.12.0")) {
             recording.expect(host, Match.EXACTLY, Question.of("/probes", ".added", "serial host id replaces"));
         }

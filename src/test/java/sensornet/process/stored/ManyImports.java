@@ -24,7 +24,7 @@ final class ManyImports implements Scenario {
     }
 
     /** Undoes the import of the row of that day in January 2024. */
-    static void undo(Host host, int day) throws IOException {
+    static void undo(StoredHost host, int day) throws IOException {
         String listed = Question.of("/imports", ".imports", "id from").ask(host).stream().filter(line -> line.endsWith(time(day)))
                 .findFirst().orElseThrow(() -> new AssertionError("the import of day " + day + " is not listed"));
         host.post("/import/undo", "{'id':'" + listed.split(" ")[0] + "'}");
@@ -36,7 +36,7 @@ final class ManyImports implements Scenario {
 
     @Override
     public void write(Recording recording) throws IOException {
-        Host host = recording.start(Host.ID, List.of());
+        StoredHost host = recording.start(StoredHost.ID, List.of());
         for (int day = 1; day <= 3; day++) {
             Files.writeString(recording.folder().resolve("day.csv"), "timestamp,sensor_id,temperature_c\n" + time(day) + ",logger,5\n");
             recording.run(host, List.of("import", "day.csv"));

@@ -23,8 +23,8 @@ final class NamedLinks implements Scenario {
 
     @Override
     public void write(Recording recording) throws IOException {
-        GroupKey.random().write(Files.createDirectories(recording.data()).resolve(Host.KEY_FILE));
-        Host host = recording.start(Host.ID, List.of());
+        GroupKey.random().write(Files.createDirectories(recording.data()).resolve(StoredHost.KEY_FILE));
+        StoredHost host = recording.start(StoredHost.ID, List.of());
         host.record(List.of("DATA|attic|2025-06-10T06:00:00Z|20.5||"));
         List<String> tokens = List.of(addLink(host, "Anna"), addLink(host, "Ben"));
         host.post("/links/remove", "{'name':'Ben'}");
@@ -33,7 +33,7 @@ final class NamedLinks implements Scenario {
         Files.write(recording.data().resolve(TOKENS), tokens);
     }
 
-    private static String addLink(Host host, String name) {
+    private static String addLink(StoredHost host, String name) {
         String response = host.post("/links/add", "{'name':'" + name + "','page':'http://127.0.0.1:8080'}");
         return response.replaceAll("(?s).*#change=([\\w.~-]+).*", "$1");
     }

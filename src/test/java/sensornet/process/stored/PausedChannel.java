@@ -29,7 +29,7 @@ final class PausedChannel implements Scenario {
 
     @Override
     public void write(Recording recording) throws IOException {
-        Host host = recording.start(Host.ID, options());
+        StoredHost host = recording.start(StoredHost.ID, options());
         host.record(List.of("DATA|attic|2025-06-10T06:00:00Z|20.5||"));
         host.await("/logbook?kind=notify.turn", "dark=: HTTP 429");
         recording.expect(host, Match.EXACTLY, Question.of("/alarms", ".channels", "name kind"));

@@ -29,7 +29,7 @@ final class People implements Scenario {
 
     @Override
     public void write(Recording recording) throws IOException {
-        Host host = recording.start(Host.ID, options());
+        StoredHost host = recording.start(StoredHost.ID, options());
         host.await("/people", "'bases':\\[[^]]");
         host.post("/people/add", "{'name':'Anna','after':'30m'}");
         host.post("/people/add", "{'name':'Jürgen','after':'0s'}");

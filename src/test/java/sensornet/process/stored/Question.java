@@ -48,7 +48,7 @@ record Question(String request, String part, List<String> fields) {
     }
 
     /** Returns this question with just the fields that the host's release has. */
-    Question knownTo(Host host) throws IOException {
+    Question knownTo(StoredHost host) throws IOException {
         if (part.equals("text") || part.equals("hash")) {
             return this;
         }
@@ -56,7 +56,7 @@ record Question(String request, String part, List<String> fields) {
         return new Question(request, part, fields.isEmpty() ? known : fields.stream().filter(known::contains).toList());
     }
 
-    List<String> ask(Host host) throws IOException {
+    List<String> ask(StoredHost host) throws IOException {
         if (isInput()) {
             return InputRows.of(host, request.substring(INPUT.length()));
         }
@@ -75,12 +75,12 @@ record Question(String request, String part, List<String> fields) {
         return String.valueOf(value).replace("\n", "\\n");
     }
 
-    private String response(Host host) {
+    private String response(StoredHost host) {
         String[] pathAndBody = request.split(" ", 2);
         return pathAndBody.length == 1 ? host.get(request) : host.post(pathAndBody[0], pathAndBody[1]);
     }
 
-    private List<? extends Map<?, ?>> items(Host host) throws IOException {
+    private List<? extends Map<?, ?>> items(StoredHost host) throws IOException {
         if (part.equals("csv")) {
             return rows(response(host));
         }

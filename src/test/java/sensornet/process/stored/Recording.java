@@ -69,18 +69,18 @@ final class Recording {
         clock.set(offsetSeconds);
     }
 
-    Host start(String id, List<String> options) throws IOException {
+    StoredHost start(String id, List<String> options) throws IOException {
         return launch(id, List.of(), options).awaitReady();
     }
 
     /** Starts a host through the command {@code wrapper}, if that is not empty, and returns at once. */
-    Host launch(String id, List<String> wrapper, List<String> options) throws IOException {
+    StoredHost launch(String id, List<String> wrapper, List<String> options) throws IOException {
         List<String> command = Stream.concat(wrapper.stream(), environment().stream()).toList();
-        return Host.launch(peers, id, new PeerProcess.Launch(command, program.jvm(), program.program()), since("0.3.0"), options);
+        return StoredHost.launch(peers, id, new PeerProcess.Launch(command, program.jvm(), program.program()), since("0.3.0"), options);
     }
 
     /** Runs a command of the old release in {@link #folder}, and returns its output. */
-    String run(Host host, List<String> words) throws IOException {
+    String run(StoredHost host, List<String> words) throws IOException {
         List<String> command = new ArrayList<>(environment());
         command.addAll(List.of(PeerProcess.javaCommand(), "-XX:TieredStopAtLevel=1", "-Duser.name=Maria"));
         command.addAll(program.program());
@@ -99,13 +99,13 @@ final class Recording {
     }
 
     /** Expects the answer that the old release gives now. */
-    void expect(Host host, Match match, Question question) throws IOException {
+    void expect(StoredHost host, Match match, Question question) throws IOException {
         Question known = question.knownTo(host);
         expect(match, known, known.ask(host));
     }
 
     /** Expects those lines of the old release's answer that contain a match of the pattern. */
-    void expectSome(Host host, Question question, String pattern) throws IOException {
+    void expectSome(StoredHost host, Question question, String pattern) throws IOException {
         Question known = question.knownTo(host);
         expect(Match.AT_LEAST, known, known.ask(host).stream().filter(Pattern.compile(pattern).asPredicate()).toList());
     }
@@ -117,15 +117,15 @@ final class Recording {
     }
 
     void store(Scenario scenario, String commit) throws IOException {
-        Path directory = data().resolve(Host.ID);
-        String files = Archive.files(directory).stream().map(file -> directory.relativize(file).toString())
+        Path directory = data().resolve(StoredHost.ID);
+        String files = DirectoryZip.files(directory).stream().map(file -> directory.relativize(file).toString())
                 .collect(Collectors.joining(" "));
         String kinds = LogbookLine.readAll(directory).stream().map(LogbookLine::kind).distinct().sorted().collect(Collectors.joining(" "));
         List<String> paragraphs = new ArrayList<>();
         paragraphs.add("Written by release %s (%s) with scripts/store-release.sh. Do not edit.\nFiles: %s\nLogbook kinds: %s\n"
                 .formatted(release, commit, files, kinds.isEmpty() ? "none" : kinds));
         expectations.forEach(expectation -> paragraphs.add(expectation.text()));
-        Archive.pack(data(), release.archive(scenario));
+        DirectoryZip.pack(data(), release.archive(scenario));
         Files.writeString(release.expected(scenario), String.join("\n", paragraphs));
     }
 }

@@ -23,7 +23,7 @@ final class Repaired implements Scenario {
     @Override
     public void write(Recording recording) throws IOException {
         boolean reportsLoss = recording.since("0.6.0");
-        Host host = recording.start(Host.ID, List.of());
+        StoredHost host = recording.start(StoredHost.ID, List.of());
         host.record(List.of("DATA|attic|2025-06-10T06:00:00Z|20.5||", "DATA|attic|2025-06-10T06:01:00Z|21.5||"));
         if (reportsLoss) {
             host.post("/alarms/add", "{'rule':'attic above 40'}");
@@ -38,7 +38,7 @@ final class Repaired implements Scenario {
             Files.setLastModifiedTime(logbook, FileTime.from(recording.now()));
         }
 
-        Host again = recording.start(Host.ID, List.of());
+        StoredHost again = recording.start(StoredHost.ID, List.of());
         Await.until("the file is rebuilt", () -> again.process().csv().readings("attic").toString().contains("20.5"));
         recording.expect(again, Match.EXACTLY, Question.text("/readings"));
         if (reportsLoss) {

@@ -6,12 +6,12 @@ import java.util.List;
 
 /** A use of the program that leaves one data directory. */
 interface Scenario {
-    Scenario LAB = new Lab();
+    Scenario LAB = new LabScenario();
     Scenario FIELDS = new FieldChoices();
     Scenario IMPORTS = new ManyImports();
     Scenario LINKS = new NamedLinks();
     Scenario PAUSED = new PausedChannel();
-    List<Scenario> ALL = List.of(LAB, FIELDS, IMPORTS, LINKS, PAUSED, new Devices(), new People(), new Figures(), new Unsent(),
+    List<Scenario> ALL = List.of(LAB, FIELDS, IMPORTS, LINKS, PAUSED, new Devices(), new People(), new ReportFigures(), new Unsent(),
             new Expired(), new Sealed(), new Repaired());
 
     /** Returns the name of the stored files, without their endings. */
@@ -22,7 +22,7 @@ interface Scenario {
     /** Runs the old release, records the expected results, and stops every host. */
     void write(Recording recording) throws IOException;
 
-    /** Returns the options with which the current build opens the directory, in addition to those of every {@link Host}. */
+    /** Returns the options with which the current build opens the directory, in addition to those of every {@link StoredHost}. */
     default List<String> options() {
         return List.of();
     }

@@ -29,7 +29,7 @@ final class Sealed implements Scenario {
 
     @Override
     public void write(Recording recording) throws IOException {
-        Host host = recording.start(Host.ID, List.of());
+        StoredHost host = recording.start(StoredHost.ID, List.of());
         String fields = IntStream.range(10, 10 + COLUMNS).mapToObj(n -> "a".repeat(44) + n + "=1").collect(Collectors.joining("|"));
         host.record(List.of("DATA|first|2025-06-01T00:00:00Z|1.5||", "DATA|first|2025-06-01T00:01:00Z|2.5|40|"));
         host.record(Collections.nCopies(ROWS, "DATA|wide|2025-06-02T00:00:00Z||||" + fields));
@@ -38,7 +38,7 @@ final class Sealed implements Scenario {
         host.stop();
     }
 
-    private static String journal(Host host) {
+    private static String journal(StoredHost host) {
         return Commands.text(host.directory().resolve("journal"));
     }
 }

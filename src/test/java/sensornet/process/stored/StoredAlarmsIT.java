@@ -22,7 +22,7 @@ import sensornet.process.Commands;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
 
-/** The alarms, snoozes and settings that {@link Lab} has left still take effect after an upgrade. */
+/** The alarms, snoozes and settings that {@link LabScenario} has left still take effect after an upgrade. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "sets a peer's clock with LD_PRELOAD")
 class StoredAlarmsIT {
     @RegisterExtension
@@ -38,7 +38,7 @@ class StoredAlarmsIT {
         try (StandIn siren = new StandIn()) {
             stored.unpack(peers);
             List<String> options = List.of("--notify", "siren=http://" + siren.address() + "/");
-            Host host = Host.launch(peers, Host.ID, shortlyAfter(Lab.NEXT_DAY), true, options).awaitReady();
+            StoredHost host = StoredHost.launch(peers, StoredHost.ID, shortlyAfter(LabScenario.NEXT_DAY), true, options).awaitReady();
             assertSnoozesContinue(stored.release(), host);
             assertOpenAlarmEndsWithItsOwnId(host, siren);
             assertThat(Question.of("/alarms", ".alarms", "sensor kind state").ask(host)).contains("fz-acked | limit | acknowledged");
@@ -65,7 +65,8 @@ class StoredAlarmsIT {
         stored.unpack(peers);
         Closeable servers = stored.scenario().serve();
         try (servers) {
-            Host host = Host.launch(peers, Host.ID, shortlyAfter(Recording.START), true, stored.scenario().options()).awaitReady();
+            StoredHost host = StoredHost.launch(peers, StoredHost.ID, shortlyAfter(Recording.START), true,
+                    stored.scenario().options()).awaitReady();
             host.await("/findings", "dark=: HTTP 429");
             assertThat(Question.of("/findings", ".findings", "kind text").ask(host))
                     .contains("channel_failing | you may not be notified of a power failure");
@@ -82,7 +83,7 @@ class StoredAlarmsIT {
         return PeerProcess.Launch.by(Stream.concat(Stream.of("env"), variables).toArray(String[]::new));
     }
 
-    private static void assertSnoozesContinue(Release release, Host host) throws IOException {
+    private static void assertSnoozesContinue(Release release, StoredHost host) throws IOException {
         host.await("/alarms", "'snoozes':\\[\\{");
         List<String> snoozes = Question.of("/alarms", ".snoozes", "sensor until_recovered sensor_only").ask(host);
         assertThat(snoozes).contains("fz-snoozed | false | false");
@@ -91,7 +92,7 @@ class StoredAlarmsIT {
         }
     }
 
-    private static void assertOpenAlarmEndsWithItsOwnId(Host host, StandIn siren) throws IOException {
+    private static void assertOpenAlarmEndsWithItsOwnId(StoredHost host, StandIn siren) throws IOException {
         String id = Question.of("/alarms", ".alarms", "sensor kind alarm").ask(host).stream()
                 .filter(line -> line.startsWith("fz-open | limit")).findFirst().orElseThrow().replaceAll(".* ", "");
         host.send("fz-acked", "{'temperature':-12}");
@@ -104,13 +105,13 @@ class StoredAlarmsIT {
     }
 
     /** A probe that is not in a pair would count as replaced by the one that still reports. */
-    private static void assertProbesAreStillAPair(Host host) {
+    private static void assertProbesAreStillAPair(StoredHost host) {
         host.send("pair-a", "{'temperature':5}");
         host.await("/sensors?match=Vaccines", "'temperature_c':5");
         assertThat(host.get("/sensors?match=Vaccines")).contains("\"id\":\"pair-a\"", "\"id\":\"pair-b\"");
     }
 
-    private static void assertRetirementCanBeUndone(Host host) throws IOException {
+    private static void assertRetirementCanBeUndone(StoredHost host) throws IOException {
         assertThat(Question.of("/catalog", ".hidden", "pattern retired").ask(host)).contains("fz-retired | true", "spare | false");
         host.post("/retire/sensor", "{'sensor':'fz-retired','undo':true}");
         assertThat(Question.of("/alarms", ".rules", "rule").ask(host)).contains("fz-retired below -30");

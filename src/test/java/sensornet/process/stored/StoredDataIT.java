@@ -49,7 +49,7 @@ class StoredDataIT {
         WrittenRows rows = WrittenRows.read(directory);
         Closeable servers = stored.scenario().serve();
         try (servers) {
-            Host host = stored.start(peers);
+            StoredHost host = stored.start(peers);
             assertExpectations(stored, host);
             assertLogbookHas(events, host);
             host.record(Readings.lines("later", 1, 3));
@@ -69,7 +69,7 @@ class StoredDataIT {
     @ParameterizedTest(name = "{0}")
     @MethodSource("imports")
     void foldedImportCanBeUndone(StoredDirectory stored) throws IOException {
-        Host host = stored.open(peers);
+        StoredHost host = stored.open(peers);
         host.await("/logbook?last=1&kind=import", "'action':'remove'|'id':'earlier'|'original'");
         ManyImports.undo(host, 1);
         Await.until("only the third import has its row", () -> answer(ManyImports.ROWS, host).equals(List.of("2024-01-03T12:00:00.000Z")));
@@ -82,21 +82,21 @@ class StoredDataIT {
     @ParameterizedTest(name = "{0}")
     @MethodSource("links")
     void namedLinkStillWorksAndRevokedLinkDoesNot(StoredDirectory stored) throws IOException {
-        Host host = stored.open(peers);
+        StoredHost host = stored.open(peers);
         List<String> tokens = Files.readAllLines(host.directory().resolveSibling(NamedLinks.TOKENS));
         host.await("/links", "Anna");
         assertThat(host.postWith(tokens.get(0), "/links/whoami", "{}")).startsWith("200").contains("Anna");
         assertThat(host.postWith(tokens.get(1), "/links/whoami", "{}")).startsWith("401");
     }
 
-    private static void assertExpectations(StoredDirectory stored, Host host) throws IOException {
+    private static void assertExpectations(StoredDirectory stored, StoredHost host) throws IOException {
         List<Expectation> expectations = stored.expectations();
         assertThat(expectations).isNotEmpty();
         long deadline = System.nanoTime() + SETTLING.toNanos();
         assertAll(stored.toString(), expectations.stream().<Executable>map(each -> () -> assertMet(each, host, deadline)));
     }
 
-    private static void assertMet(Expectation expectation, Host host, long deadline) throws IOException {
+    private static void assertMet(Expectation expectation, StoredHost host, long deadline) throws IOException {
         Question question = expectation.question();
         if (!question.isInput()) {
             Await.until(question + " is answered", () -> expectation.isMetBy(answer(question, host)) || System.nanoTime() > deadline);
@@ -109,7 +109,7 @@ class StoredDataIT {
         }
     }
 
-    private static List<String> answer(Question question, Host host) {
+    private static List<String> answer(Question question, StoredHost host) {
         try {
             return question.ask(host);
         } catch (IOException e) {
@@ -117,7 +117,7 @@ class StoredDataIT {
         }
     }
 
-    private static void assertLogbookHas(List<LogbookLine> events, Host host) throws IOException {
+    private static void assertLogbookHas(List<LogbookLine> events, StoredHost host) throws IOException {
         for (String kind : events.stream().map(LogbookLine::kind).distinct().toList()) {
             List<String> served = Question.of("/logbook?last=" + MAX_EVENTS + "&kind=" + kind, ".", "id").ask(host);
             // A full response may lack older events, which the check of the file below still covers.
@@ -136,7 +136,7 @@ class StoredDataIT {
     }
 
     private static List<String> setAside(Path directory) throws IOException {
-        return Archive.files(directory).stream().map(file -> directory.relativize(file).toString()).filter(SET_ASIDE.asMatchPredicate())
-                .toList();
+        return DirectoryZip.files(directory).stream().map(file -> directory.relativize(file).toString())
+                .filter(SET_ASIDE.asMatchPredicate()).toList();
     }
 }

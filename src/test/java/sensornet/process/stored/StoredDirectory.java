@@ -18,17 +18,17 @@ record StoredDirectory(Release release, Scenario scenario) {
     /** Copies the directory to where {@link #start} expects it, and returns the copy. */
     Path unpack(Peers peers) throws IOException {
         Path data = Files.createDirectories(peers.dir().resolve("data"));
-        Archive.unpack(release.archive(scenario), data);
-        return data.resolve(Host.ID);
+        DirectoryZip.unpack(release.archive(scenario), data);
+        return data.resolve(StoredHost.ID);
     }
 
     /** Starts the current build on the copy, and waits until it is ready. */
-    Host start(Peers peers, String... more) throws IOException {
+    StoredHost start(Peers peers, String... more) throws IOException {
         List<String> options = Stream.concat(scenario.options().stream(), Stream.of(more)).toList();
-        return Host.launch(peers, Host.ID, PeerProcess.Launch.PLAIN, true, options).awaitReady();
+        return StoredHost.launch(peers, StoredHost.ID, PeerProcess.Launch.PLAIN, true, options).awaitReady();
     }
 
-    Host open(Peers peers, String... more) throws IOException {
+    StoredHost open(Peers peers, String... more) throws IOException {
         unpack(peers);
         return start(peers, more);
     }

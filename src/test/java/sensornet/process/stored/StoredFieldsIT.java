@@ -36,7 +36,7 @@ class StoredFieldsIT {
 
     @Test
     void afterAnUpgradeARuleNamingAFieldCoversOnlyNewDevicesThatHaveThatField() throws IOException {
-        Host host = fieldsOf("0.3.0").open(peers);
+        StoredHost host = fieldsOf("0.3.0").open(peers);
         host.send("fz-room", "{'room_temp':21}");
         host.send("fz2", COLD);
         host.send("fz1", THAWED);
@@ -52,7 +52,7 @@ class StoredFieldsIT {
 
     @Test
     void hostWithoutDataStoresAFieldInTheColumnThatTheGroupAlreadyUses() throws IOException {
-        Host keeper = fieldsOf("0.3.0").open(peers);
+        StoredHost keeper = fieldsOf("0.3.0").open(peers);
         // The pause lets the message arrive before the history.
         keeper.process().pause();
         // Without any option, the request would wait for the group's calibrations before it is parsed.
@@ -67,7 +67,7 @@ class StoredFieldsIT {
 
     @Test
     void upgradeDoesNotExtendARuleToASecondTemperatureThatAlreadyHasItsColumn() throws IOException {
-        Host host = fieldsOf("0.4.0").open(peers);
+        StoredHost host = fieldsOf("0.4.0").open(peers);
         for (String sensor : List.of("frame1", "frame2")) {
             host.send(sensor, "{'box_temp':16.5}");
             host.send(sensor, "{'bed_temp':-2.5}");
@@ -77,7 +77,7 @@ class StoredFieldsIT {
 
     @Test
     void probesThatAreAlreadySeparateSensorsKeepTheirIdsWhenTheirLabelsAreMapped() throws IOException {
-        Host host = fieldsOf("0.10.0").open(peers, "--sensor-option=hub:map=label:name");
+        StoredHost host = fieldsOf("0.10.0").open(peers, "--sensor-option=hub:map=label:name");
         Question ids = Question.of("/readings?quantity=temperature_c", "csv", "sensor_id");
         List<String> before = ids.ask(host);
         host.send("hub", FieldChoices.numberedBatch(Instant.now().getEpochSecond() - 3));
@@ -89,7 +89,7 @@ class StoredFieldsIT {
     @Test
     void upgradeKeepsAGuessedUnitAndShowsAFindingUntilTheFieldIsMapped() throws IOException {
         StoredDirectory stored = fieldsOf("0.6.0");
-        Host host = stored.open(peers);
+        StoredHost host = stored.open(peers);
         host.send("bed", "{'temp_bed1F':41}");
         assertThat(host.get("/findings")).contains("bed:map=temp_bed1f:temperature_f");
         assertEquals(0, Jar.run("status", "--peer", host.process().httpAddress()).code());
@@ -104,7 +104,7 @@ class StoredFieldsIT {
         });
         host.stop();
 
-        Host mapped = stored.start(peers, "--sensor-option", "bed:map=temp_bed1f:temperature_f");
+        StoredHost mapped = stored.start(peers, "--sensor-option", "bed:map=temp_bed1f:temperature_f");
         mapped.send("bed", "{'temp_bed1F':28}");
         awaitNoFinding(mapped, "reading_in_doubt");
     }
@@ -112,7 +112,7 @@ class StoredFieldsIT {
     @Test
     void onlyAThermostatRecordedBeforeTheUpgradeGetsAFieldMappingFinding() throws IOException {
         StoredDirectory stored = fieldsOf("0.8.0");
-        Host host = stored.open(peers);
+        StoredHost host = stored.open(peers);
         host.send("barn", THERMOSTAT);
         host.send("hall", THERMOSTAT);
         String option = "hall:map=current_temperature:temperature";
@@ -120,7 +120,7 @@ class StoredFieldsIT {
         assertThat(host.get("/findings")).doesNotContain("barn:map");
         host.stop();
 
-        Host mapped = stored.start(peers, "--sensor-option", option);
+        StoredHost mapped = stored.start(peers, "--sensor-option", option);
         mapped.send("barn", "{'temperature':10}");
         mapped.send("barn", THERMOSTAT);
         mapped.send("hall", THERMOSTAT);
@@ -130,7 +130,7 @@ class StoredFieldsIT {
 
     @Test
     void upgradeKeepsExistingColumnsAndSensorIdsAndReportsMissingFields() throws IOException {
-        Host host = fieldsOf("0.9.0").open(peers, BED_MAP);
+        StoredHost host = fieldsOf("0.9.0").open(peers, BED_MAP);
         String backlog = FieldChoices.backlog(Instant.now().getEpochSecond(), -6);
         host.send("hall", "{'temperature':9}");
         host.send("bed", "{'temperature':12}");
@@ -150,7 +150,7 @@ class StoredFieldsIT {
     void upgradeSuggestsMappingsForAmbiguousFieldsAndMappedFieldsRaiseAlarms() throws IOException {
         StoredDirectory stored = fieldsOf("0.10.0");
         long now = Instant.now().getEpochSecond();
-        Host host = stored.open(peers, CONTACT_MAP);
+        StoredHost host = stored.open(peers, CONTACT_MAP);
         host.send("replaced", "{'temp':-20}");
         host.send("gw", FieldChoices.gatewayBatch(now - 6));
         host.send("stat", "{'temp':-25}");
@@ -160,7 +160,7 @@ class StoredFieldsIT {
         assertThat(host.get("/findings")).doesNotContain("replaced:map");
         host.stop();
 
-        Host mapped = stored.start(peers,
+        StoredHost mapped = stored.start(peers,
                 Stream.concat(Stream.of(CONTACT_MAP), answers.stream().map("--sensor-option="::concat)).toArray(String[]::new));
         mapped.post("/alarms/add", "{'rule':'* above -15'}");
         mapped.post("/alarms/add", "{'rule':'hall door above 0'}");
@@ -175,11 +175,11 @@ class StoredFieldsIT {
         return new StoredDirectory(new Release(version), Scenario.FIELDS);
     }
 
-    private static void awaitNoFinding(Host host, String text) {
+    private static void awaitNoFinding(StoredHost host, String text) {
         Await.until("no finding has " + text, () -> !host.get("/findings").contains(text));
     }
 
-    private static void awaitAlarms(Host host, String... sensors) {
+    private static void awaitAlarms(StoredHost host, String... sensors) {
         Await.until("just " + List.of(sensors) + " have alarms", () -> {
             Map<?, ?> board = (Map<?, ?>) JsonReader.read(host.get("/alarms"));
             return ((List<?>) board.get("alarms")).stream().map(alarm -> (Map<?, ?>) alarm)

@@ -30,15 +30,15 @@ final class Unsent implements Scenario {
 
     @Override
     public void write(Recording recording) throws IOException {
-        Host alone = recording.start(Host.ID, List.of());
+        StoredHost alone = recording.start(StoredHost.ID, List.of());
         alone.record(lines("kept", KEPT_ROWS));
         alone.stop();
-        Host winner = recording.start("lab2", List.of());
+        StoredHost winner = recording.start("lab2", List.of());
         winner.record(lines("winner", 2 * KEPT_ROWS));
-        killWhenItHasKeptRows(recording.launch(Host.ID, List.of(), List.of()));
+        killWhenItHasKeptRows(recording.launch(StoredHost.ID, List.of(), List.of()));
         winner.stop();
 
-        Host waiting = recording.launch(Host.ID, List.of(), List.of("--quorum", "2"));
+        StoredHost waiting = recording.launch(StoredHost.ID, List.of(), List.of("--quorum", "2"));
         waiting.process().feed(lines("parked", PARKED_ROWS));
         waiting.process().endInput();
         waiting.process().awaitLogged("stdin: end of input");
@@ -50,7 +50,7 @@ final class Unsent implements Scenario {
     }
 
     /** The file exists for only some milliseconds, so this spins, and kills the process without starting a shell. */
-    private static void killWhenItHasKeptRows(Host host) {
+    private static void killWhenItHasKeptRows(StoredHost host) {
         ProcessHandle process = ProcessHandle.of(host.process().pid()).orElseThrow();
         Path kept = host.directory().resolve("kept-1");
         Path cut = host.directory().resolve("cut");

@@ -10,7 +10,7 @@ import sensornet.process.PeerProcess;
 import sensornet.process.stored.Expectation.Match;
 
 /** A lab that uses every feature of its release, so that its logbook has as many kinds of entries as possible. */
-final class Lab implements Scenario {
+final class LabScenario implements Scenario {
     /** When the host starts for the second and last time, after a power failure. */
     static final Instant NEXT_DAY = Recording.START.plus(Duration.ofHours(25));
     private static final String DAYS = "from=2025-06-08&to=2025-06-10&time-zone=Europe/Berlin";
@@ -28,7 +28,7 @@ final class Lab implements Scenario {
     @Override
     public void write(Recording recording) throws IOException {
         if (!recording.since("0.3.0")) {
-            Host host = recording.start(Host.ID, List.of());
+            StoredHost host = recording.start(StoredHost.ID, List.of());
             host.record(rows(recording));
             expectRows(recording, host);
             host.stop();
@@ -38,7 +38,7 @@ final class Lab implements Scenario {
             LabProbes probes = new LabProbes(recording);
             List<String> options = new ArrayList<>(alarms.options());
             options.addAll(probes.options());
-            Host host = recording.launch(Host.ID, probes.wrapper(), options).awaitReady();
+            StoredHost host = recording.launch(StoredHost.ID, probes.wrapper(), options).awaitReady();
             host.record(rows(recording));
             describeSensors(recording, host);
             importFiles(recording, host);
@@ -48,7 +48,7 @@ final class Lab implements Scenario {
 
             recording.setClock(NEXT_DAY);
             options.remove(LabAlarms.HORN);
-            host = recording.launch(Host.ID, probes.wrapper(), options).awaitReady();
+            host = recording.launch(StoredHost.ID, probes.wrapper(), options).awaitReady();
             alarms.playAfterRestart(host);
             expectRows(recording, host);
             expectSettings(recording, host);
@@ -77,7 +77,7 @@ final class Lab implements Scenario {
         return lines;
     }
 
-    private static void describeSensors(Recording recording, Host host) {
+    private static void describeSensors(Recording recording, StoredHost host) {
         host.await("/sensors", "cold");
         host.post("/name", "{'sensor':'cold','name':'Kühlraum 1'}");
         host.post("/name", "{'sensor':'hall','name':'Lobby'}");
@@ -98,7 +98,7 @@ final class Lab implements Scenario {
         }
     }
 
-    private static void importFiles(Recording recording, Host host) throws IOException {
+    private static void importFiles(Recording recording, StoredHost host) throws IOException {
         importFile(recording, host, "right.csv", "2025-06-08T10:00:00Z,logger,5.5\n2025-06-08T11:00:00Z,logger,6.5\n");
         if (recording.since("0.4.0")) {
             importFile(recording, host, "wrong.csv", "2025-06-08T12:00:00Z,logger,55\n2025-06-08T13:00:00Z,logger,65\n");
@@ -106,12 +106,12 @@ final class Lab implements Scenario {
         }
     }
 
-    private static void importFile(Recording recording, Host host, String name, String rows) throws IOException {
+    private static void importFile(Recording recording, StoredHost host, String name, String rows) throws IOException {
         Files.writeString(recording.folder().resolve(name), "timestamp,sensor_id,temperature_c\n" + rows);
         recording.run(host, List.of("import", name));
     }
 
-    private static void expectRows(Recording recording, Host host) throws IOException {
+    private static void expectRows(Recording recording, StoredHost host) throws IOException {
         recording.expect(host, Match.EXACTLY, Question.text(recording.since("0.2.0") ? "/readings?identity" : "/readings"));
         recording.expect(host, Match.EXACTLY, Question.text("/readings?format=json&limit=6"));
         if (recording.since("0.2.0")) {
@@ -119,7 +119,7 @@ final class Lab implements Scenario {
         }
     }
 
-    private static void expectSettings(Recording recording, Host host) throws IOException {
+    private static void expectSettings(Recording recording, StoredHost host) throws IOException {
         recording.expect(host, Match.EXACTLY, Question.of("/catalog", ".names", "id name"));
         recording.expect(host, Match.EXACTLY, Question.of("/catalog", ".hidden", "pattern stop_recording retired by since"));
         recording.expect(host, Match.EXACTLY, Question.of("/catalog", ".notes", "sensor from to exclude by written text"));
@@ -131,7 +131,7 @@ final class Lab implements Scenario {
         }
     }
 
-    private static void expectReport(Recording recording, Host host) throws IOException {
+    private static void expectReport(Recording recording, StoredHost host) throws IOException {
         recording.expect(host, Match.EXACTLY, Question.text("/export?sensor=logger&" + DAYS));
         recording.expect(host, Match.EXACTLY, Question.of("/report?format=csv&sensor=cold&sensor=logger&" + DAYS, "csv", ""));
         recording.expect(host, Match.EXACTLY, Question.reportHash("/report?sensor=cold&" + DAYS));

@@ -13,18 +13,18 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /** Stores a data directory as a zip file, which is small, and which neither git nor an editor changes. */
-final class Archive {
-    private Archive() {
+final class DirectoryZip {
+    private DirectoryZip() {
     }
 
-    /** Packs the directory of {@link Host#ID} and the files beside it, but not the directories of other hosts. */
+    /** Packs the directory of {@link StoredHost#ID} and the files beside it, but not the directories of other hosts. */
     static void pack(Path data, Path zip) throws IOException {
         Files.createDirectories(zip.getParent());
         try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
             out.setLevel(Deflater.BEST_COMPRESSION);
             for (Path file : files(data)) {
                 Path name = data.relativize(file);
-                if (name.startsWith(Host.ID) || name.getNameCount() == 1) {
+                if (name.startsWith(StoredHost.ID) || name.getNameCount() == 1) {
                     ZipEntry entry = new ZipEntry(name.toString());
                     entry.setTimeLocal(LocalDateTime.ofInstant(Recording.START, ZoneOffset.UTC));
                     out.putNextEntry(entry);
@@ -42,7 +42,7 @@ final class Archive {
                 Files.copy(in, file);
             }
         }
-        Path key = data.resolve(Host.KEY_FILE);
+        Path key = data.resolve(StoredHost.KEY_FILE);
         if (Files.exists(key)) {
             // A zip file has no permissions, and a peer refuses a key that everybody may read.
             key.toFile().setReadable(false, false);

@@ -9,7 +9,7 @@ import java.util.function.IntSupplier;
 import sensornet.process.stored.Expectation.Match;
 
 /** A report that somebody has signed must come out the same after an upgrade, for irregular probes and for cleanly replaced ones. */
-final class Figures implements Scenario {
+final class ReportFigures implements Scenario {
     private static final Instant FIRST = Instant.parse("2025-06-01T18:00:00Z");
     private static final int SECONDS = 54 * 3_600;
     private static final String PERIOD = "from=2025-06-02&to=2025-06-04&time-zone=Europe/Berlin";
@@ -26,7 +26,7 @@ final class Figures implements Scenario {
 
     @Override
     public void write(Recording recording) throws IOException {
-        Host host = recording.start(Host.ID, List.of());
+        StoredHost host = recording.start(StoredHost.ID, List.of());
         host.record(lines());
         for (String id : List.of("old", "new", "newest")) {
             host.post("/name", "{'sensor':'" + id + "','name':'Replaced'}");

@@ -20,7 +20,7 @@ import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
 
 /** A peer of any release, used only through its standard input and HTTP. In JSON and in patterns, ' stands for a double quote. */
-final class Host {
+final class StoredHost {
     /** The host whose directory is stored. */
     static final String ID = "lab1";
     /** A group has a key if this file lies beside the hosts' directories. */
@@ -30,13 +30,13 @@ final class Host {
     private final PeerProcess process;
     private final int devicePort;
 
-    private Host(PeerProcess process, int devicePort) {
+    private StoredHost(PeerProcess process, int devicePort) {
         this.process = process;
         this.devicePort = devicePort;
     }
 
     /** Returns at once. The peer reads standard input, and with {@code listens} also accepts readings over HTTP. */
-    static Host launch(Peers peers, String id, PeerProcess.Launch launch, boolean listens, List<String> more) throws IOException {
+    static StoredHost launch(Peers peers, String id, PeerProcess.Launch launch, boolean listens, List<String> more) throws IOException {
         Path data = peers.dir().resolve("data");
         int devicePort = FreePorts.next();
         List<String> options = new ArrayList<>(more);
@@ -48,7 +48,7 @@ final class Host {
         if (Files.exists(data.resolve(KEY_FILE))) {
             options.addAll(List.of("--key-file", data.resolve(KEY_FILE).toString()));
         }
-        return new Host(peers.startAt(data, id, withMoreHeap(launch), options), devicePort);
+        return new StoredHost(peers.startAt(data, id, withMoreHeap(launch), options), devicePort);
     }
 
     /** The usual heap of a test's peer is too small for the wide rows of {@link Sealed}. */
@@ -58,7 +58,7 @@ final class Host {
         return new PeerProcess.Launch(launch.command(), jvm, launch.program());
     }
 
-    Host awaitReady() {
+    StoredHost awaitReady() {
         Await.until(process.id() + " has a view", () -> process.lastView() != null || !process.isAlive());
         assertThat(process.isAlive()).as("%s is running: %s", process.id(), process.stderr()).isTrue();
         Await.until(process.id() + " is ready", () -> request("/readyz", null).statusCode() == 200);
