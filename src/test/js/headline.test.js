@@ -38,6 +38,7 @@ test('the sentence on top names the place of a silent sensor, with or without an
 const since = '2020-01-01T00:00:00Z';
 const alarm = (kind, subject, more) => ({alarm: JSON.stringify([kind, subject, more]), kind, text: '', since, ...subject, ...more});
 const hostDown = alarm('host', {host: 'pi'}, {text: 'Host pi is missing. That leaves 2 sensors unwatched: x, y'});
+board.unmonitored = {pi: ['x', 'y']};
 
 function headOf(...alarms) {
   board.alarms = alarms;
@@ -61,7 +62,7 @@ test('a sensor or host counts once, and a lost probe of a pair is not a silent s
   await learn([{id: 'top', ids: ['top', 'low'], name: 'Pair', probes}], []);
   assert.equal(headOf(alarm('limit', {sensor: 'top'}), alarm('limit', {sensor: 'low'}, {rule: 'second'})), '1 out of range');
   assert.equal(headOf(alarm('quiet', {sensor: 'a'}), alarm('limit', {sensor: 'a'})), '1 out of range');
-  assert.equal(headOf(alarm('host', {host: 'pi'}), alarm('silent', {host: 'pi'})), '1 host down');
+  assert.equal(headOf(alarm('host', {host: 'bare'}), alarm('silent', {host: 'bare'})), '1 host down');
   assert.equal(headOf(alarm('quiet', {sensor: 'low'}), alarm('limit', {sensor: 'top'})), '1 out of range · 1 probe lost');
 });
 

@@ -10,9 +10,8 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.LogbookEvent;
 
 /**
- * Takes a sensor out of service, in two steps that older releases of Sensornet understand too. The sensor is hidden, so that patterns such
- * as {@code freezer*} no longer match it, and the rules that name it are removed. The entry that hides it lists those rules, so that an
- * undo can bring them back.
+ * Takes a sensor out of service, in two steps. The sensor is hidden, so that patterns such as {@code freezer*} no longer match it, and the
+ * rules that name it are removed. The entry that hides it lists those rules, so that an undo can bring them back.
  */
 record SensorRetirement(AlarmWatcher watcher, AlarmBook book, SensorNames names, String id, String name) {
     /** The kind of logbook event with which the catalog hides a sensor. */

@@ -14,7 +14,7 @@ import sensornet.internal.quantity.TemperatureScale;
 final class Worsening {
     /** The logbook field for the value at the time of an acknowledgement, which may be better than the value that the person saw. */
     static final String VALUE_AT_ACK = "present";
-    /** The logbook stores the result of {@link #steps} multiplied by this factor, because release 0.4.0 reads the number as °C. */
+    /** The logbook stores the result of {@link #steps} multiplied by this factor, because the entries of release 0.4.0 hold °C. */
     static final long STEP = 5;
     private static final long MAX_STEPS = 1_024;
 

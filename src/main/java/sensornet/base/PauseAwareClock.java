@@ -51,9 +51,4 @@ public final class PauseAwareClock implements LongSupplier {
     public synchronized long pauses() {
         return pauses;
     }
-
-    /** How many milliseconds were left out so far. */
-    public synchronized long discountedMs() {
-        return discounted / 1_000_000;
-    }
 }

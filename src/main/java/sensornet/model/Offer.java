@@ -10,7 +10,7 @@ import java.util.List;
  * @param answers the JOIN that this answers; in GO, the epoch of the leader's offer that was decided on; 0 if it is an
  *     invitation. An invitation may be old when it arrives, so it only helps peers to find each other. A journal is cut
  *     only by the numbers of an answer
- * @param version the lowest version of the wire format in which the leader's record can be read
+ * @param version the lowest wire version that the leader requires. Every peer that passes the handshake has it
  */
 public record Offer(Member leader, ViewId view, boolean quorate, Standing standing, List<ViewSpan> spans, long epoch,
                     GroupOptions options, long answers, int version) {

@@ -29,7 +29,6 @@ class PauseAwareClockTest {
         assertEquals(600, after(20_000));
         assertEquals(625, after(25), "from then on time goes on as usual");
         assertEquals(1, clock.pauses());
-        assertEquals(19_500, clock.discountedMs());
     }
 
     @Test
@@ -38,7 +37,6 @@ class PauseAwareClockTest {
         after(1_000);
         assertEquals(1_100, after(100));
         assertEquals(2, clock.pauses());
-        assertEquals(1_000, clock.discountedMs());
     }
 
     @Test

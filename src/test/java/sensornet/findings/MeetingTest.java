@@ -21,7 +21,8 @@ class MeetingTest {
 
     @ParameterizedTest
     @CsvSource({"tls_foreign, same key, false", "tls_mismatch, same key, false", "tls_expired, certificate, false",
-        "dial_unreached, takes no connection, true", "datagram_foreign_group, another --group, true"})
+        "refused_old_release, upgrade it, false", "dial_unreached, takes no connection, true",
+        "datagram_foreign_group, another --group, true"})
     void adviceNamesTheCauseOfFailedConnectionsUntilTheFailuresStop(String counter, String words, boolean mayBeFirewall) {
         Meeting meeting = new Meeting();
         String unheard = meeting.remedy("10.0.0.1:4711", "FIREWALL", 0);

@@ -1,10 +1,12 @@
 package sensornet.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.alarm.AlarmBoard;
@@ -12,6 +14,8 @@ import sensornet.alarm.RuleException;
 import sensornet.alarm.RuleParser;
 import sensornet.catalog.Catalog;
 import sensornet.internal.quantity.TemperatureScale;
+import sensornet.notify.Receipt;
+import sensornet.notify.delivery.SendProblem;
 
 /** The page's form writes a rule anew from these members, and would drop what they do not tell. */
 class AlarmJsonTest {
@@ -29,5 +33,12 @@ class AlarmJsonTest {
                 List.of(), Set.of(), List.of(), List.of(), 0, Map.of(), Map.of(), Map.of());
         String json = AlarmJson.board(board, List.of(), Map.of(), Catalog.EMPTY, 0, TemperatureScale.F);
         assertTrue(json.contains(members), json);
+    }
+
+    @Test
+    void receiptNamesTheReasonOfItsProblem() {
+        SendProblem limited = SendProblem.of(SendProblem.Reason.RATE_LIMITED, "HTTP 429");
+        String json = AlarmJson.receipts(List.of(new Receipt("phone", Receipt.Status.FAILED, "a", limited)));
+        assertThat(json).contains("\"problem\":\"HTTP 429\",\"reason\":\"rate_limited\"");
     }
 }

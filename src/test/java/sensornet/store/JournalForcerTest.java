@@ -48,7 +48,7 @@ class JournalForcerTest {
         store.open(0);
         StoreEvents events = (StoreEvents) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {StoreEvents.class},
                 (proxy, method, args) -> answers.add(method.getName()));
-        StoreThread thread = new StoreThread(store, events, () -> { }, System::nanoTime, new JournalForcer(delay));
+        StoreThread thread = new StoreThread(store, events, System::nanoTime, new JournalForcer(delay));
         thread.start();
         thread.offer(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         return thread;

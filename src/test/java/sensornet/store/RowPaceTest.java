@@ -27,7 +27,7 @@ class RowPaceTest {
         StoreFixture f = new StoreFixture(new MemoryDisk(), false, 1 << 20);
         f.append(1, StoreFixture.run(StoreFixture.A, 1, RowPace.BATCH_THRESHOLD + 3));
         AtomicLong nanos = new AtomicLong();
-        StoreThread thread = new StoreThread(f.store, f.events, () -> { }, nanos::get);
+        StoreThread thread = new StoreThread(f.store, f.events, nanos::get);
         try (thread) {
             thread.start();
             assertEquals(1, rowsAfterCommit(thread, 1));

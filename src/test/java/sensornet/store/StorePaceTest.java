@@ -8,10 +8,8 @@ import static sensornet.store.StoreThreadTest.await;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
@@ -21,7 +19,6 @@ import sensornet.model.Run;
 class StorePaceTest {
     private static final long MS = 1_000_000;
     private static final int OLD = 500;
-    private static final Runnable NOTHING = () -> { };
 
     private final AtomicLong passed = new AtomicLong();
     private final AtomicInteger pieces = new AtomicInteger();
@@ -53,7 +50,7 @@ class StorePaceTest {
     @Test
     void afterAReadingHadToWaitForSealingTheNextOnesDoNot() throws Exception {
         StoreFixture f = withOldEntries();
-        try (StoreThread thread = new StoreThread(f.store, f.events, NOTHING, passed::get)) {
+        try (StoreThread thread = new StoreThread(f.store, f.events, passed::get)) {
             duringAPiece = () -> bring(thread, append(OLD + 1), new StoreOp.Commit(OLD + 1));
             bring(thread, new StoreOp.Commit(OLD));
             thread.start();
@@ -76,7 +73,7 @@ class StorePaceTest {
     void sealingDoesNotRestWhileTheJournalGrowsFasterThanItCouldFollow() throws Exception {
         StoreFixture f = withOldEntries();
         AtomicInteger last = new AtomicInteger(OLD);
-        try (StoreThread thread = new StoreThread(f.store, f.events, NOTHING, passed::get)) {
+        try (StoreThread thread = new StoreThread(f.store, f.events, passed::get)) {
             duringAPiece = () -> {
                 for (int i = 0; pieces.get() < 3 && i < TidyPace.GROWTH_BYTES / TidyPace.OVERHEAD; i++) {
                     bring(thread, append(last.incrementAndGet()));
@@ -96,7 +93,7 @@ class StorePaceTest {
     private int looksUntilAllIsSealed(boolean disturbed) throws Exception {
         StoreFixture f = withOldEntries();
         pieces.set(0);
-        try (StoreThread thread = new StoreThread(f.store, f.events, NOTHING, () -> 0)) { // no time passes, so no rest takes any
+        try (StoreThread thread = new StoreThread(f.store, f.events, () -> 0)) { // no time passes, so no rest takes any
             duringAPiece = () -> {
                 if (disturbed && pieces.get() == 0) {
                     bring(thread, new StoreOp.Commit(OLD));
@@ -152,7 +149,7 @@ class StorePaceTest {
     @Test
     void aThreadThatBringsALittleLeavesSealingToTheStore() throws Exception {
         StoreFixture f = withOldEntries();
-        StoreThread thread = new StoreThread(f.store, f.events, NOTHING, passed::get); // not started
+        StoreThread thread = new StoreThread(f.store, f.events, passed::get); // not started
         thread.offer(new StoreOp.Commit(OLD));
         thread.flush(true);
         assertEquals(OLD, thread.deliveredUpTo());
@@ -161,31 +158,15 @@ class StorePaceTest {
     }
 
     @Test
-    void aBatchIsAnnouncedBeforeItIsWrittenAndTheNextWaitsForNoCommit() throws Exception {
+    void theNextBatchWaitsForNoCommit() throws Exception {
         StoreFixture f = new StoreFixture(new MemoryDisk(), true);
-        List<Long> executed = new CopyOnWriteArrayList<>();
-        try (StoreThread thread = new StoreThread(f.store, f.events, () -> executed.add(f.store.executed()), () -> MS * f.disk.changes())) {
+        try (StoreThread thread = new StoreThread(f.store, f.events, () -> MS * f.disk.changes())) {
             thread.start();
             bring(thread, append(1));
             await("the first is stored", () -> f.events.stored == 1);
             bring(thread, append(2));
             await("the second is stored", () -> f.events.stored == 2);
         }
-        assertEquals(List.of(0L, 1L), executed);
-    }
-
-    @Test
-    @Tag("long")
-    void workThatNobodyOfferedIsNotAnnounced() throws Exception {
-        StoreFixture f = new StoreFixture(new MemoryDisk(), true);
-        AtomicInteger announced = new AtomicInteger();
-        try (StoreThread thread = new StoreThread(f.store, f.events, announced::incrementAndGet)) {
-            f.store.execute(append(1), f.events);
-            f.store.execute(new StoreOp.Commit(1), f.events);
-            f.store.sync();
-            thread.start();
-            await("the row that was left over", () -> thread.deliveredUpTo() == 1);
-        }
-        assertEquals(0, announced.get());
+        assertEquals(2, f.store.executed());
     }
 }

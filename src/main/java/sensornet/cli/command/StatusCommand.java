@@ -145,7 +145,7 @@ public final class StatusCommand implements Subcommand {
 
     static int show(List<HttpText.Said> all, HttpText asker, boolean hasKey, boolean json, PrintStream out, PrintStream err)
             throws IOException {
-        List<String> withAlarms = new ArrayList<>();
+        List<String> toAsk = new ArrayList<>();
         List<HttpText.Said> answers = new ArrayList<>();
         List<PeerStatus> peers = new ArrayList<>();
         IOException failure = null;
@@ -154,7 +154,7 @@ public final class StatusCommand implements Subcommand {
             try {
                 PeerStatus peer = Answer.read(said, PeerStatus::read); // one answer that is none must not hide the others
                 peers.add(peer);
-                withAlarms.add(peer.view().members().isEmpty() ? withAlarms.size() : 0, said.peer()); // a newcomer may not know them yet
+                toAsk.add(peer.view().members().isEmpty() ? toAsk.size() : 0, said.peer()); // a newcomer may not know them yet
                 answers.add(said);
             } catch (HttpText.TokenNeeded e) {
                 hidden = e; // nothing is wrong with that peer: the others know how it is
@@ -173,7 +173,7 @@ public final class StatusCommand implements Subcommand {
             throw failure == null ? new IOException("no peer answers") : new IOException("none of the peers answers", failure);
         }
         // What is the same at every peer is asked of one.
-        PeerClient group = new PeerClient(asker, withAlarms.subList(0, Math.min(MOST_ASKED, withAlarms.size())), ASK_MS);
+        PeerClient group = new PeerClient(asker, toAsk.subList(0, Math.min(MOST_ASKED, toAsk.size())), ASK_MS);
         AlarmStatus alarms = AlarmStatus.NONE;
         String board = "";
         try {

@@ -26,7 +26,7 @@ record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompte
         this(options, options.tokens(), prompter);
     }
 
-    /** Returns the join line variables that describe the listeners, their options and their tokens. Release 0.5.0 ignores them. */
+    /** Returns the join line variables that describe the listeners, their options and their tokens. */
     Map<String, String> forJoinLine() throws IOException {
         List<String> carried = new ArrayList<>();
         // Omit token file paths, which are local. Also omit units and time limits, which are for wired sensors and programs.
