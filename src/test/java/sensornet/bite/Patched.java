@@ -18,6 +18,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeEach;
 
 /**
  * The simulation over the product with a defect in it. All classes of the product and of the simulation are loaded
@@ -96,7 +97,14 @@ final class Patched implements AutoCloseable {
         Method method = method(test);
         Constructor<?> constructor = method.getDeclaringClass().getDeclaredConstructor();
         constructor.setAccessible(true);
-        return failure(method, constructor.newInstance());
+        Object instance = constructor.newInstance();
+        for (Method each : method.getDeclaringClass().getDeclaredMethods()) {
+            if (each.isAnnotationPresent(BeforeEach.class)) {
+                each.setAccessible(true);
+                each.invoke(instance);
+            }
+        }
+        return failure(method, instance);
     }
 
     /** Calls a static method that takes a command line and returns an exit code. */

@@ -16,6 +16,7 @@ import sensornet.group.Membership;
 import sensornet.journal.StoreEvents.KeptResult;
 import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
+import sensornet.model.Identity;
 import sensornet.model.Run;
 import sensornet.wire.Message;
 
@@ -103,6 +104,16 @@ class OutboxAfterCutTest {
 
         append(GroupFixture.run(C, 7, 2));
         assertEquals(List.of(7L, 20L), submitted());
+    }
+
+    @Test
+    void readingsWhosePredecessorsMayBeStandInsInTheJournalAreResubmitted() {
+        join(0);
+        append(new Run(Identity.standIn(1), 1, 6, GroupFixture.run(C, 1, 6).payloads()));
+        cut(List.of(GroupFixture.run(C, 7, 2)), true);
+        member.pass(2 * GroupFixture.HEARTBEAT_TIMEOUT_MS);
+        outbox.pump();
+        assertEquals(List.of(7L), submitted());
     }
 
     @Test

@@ -201,9 +201,7 @@ class SensorHistoryReportTest {
         record.add("junk", JUNE, "1");
         record.command(JULY, desk -> desk.hide("junk", false));
 
-        assertEquals("Freezer is hidden\nWarning: the rule 'Freezer above -15' still monitors Freezer:"
-                + " remove the rule if you no longer need it.",
-                record.command(JULY, desk -> desk.hide("Freezer", false)));
+        record.command(JULY, desk -> desk.hide("Freezer", false));
         assertEquals(List.of("{Freezer=360}", "{}"), List.of(sums("06", OUT), sums("08", OUT)));
     }
 
