@@ -465,8 +465,8 @@ class LinksTest {
         Member previous = new Member(Identity.drawn("b", 999), "127.0.0.1", b.self().port());
         List.of(b.self(), dead, mute, previous).forEach(a.network()::probe);
         a.seen().await("probe:" + b.self().identity() + ":ALIVE");
-        a.seen().await("probe:dead/1:KILLED");
-        a.seen().await("probe:mute/1:SILENT");
+        a.seen().await("probe:" + dead.identity() + ":KILLED");
+        a.seen().await("probe:" + mute.identity() + ":SILENT");
         a.seen().await("probe:" + previous.identity() + ":KILLED");
         assertEquals(4, a.seen().words().size());
     }
