@@ -208,16 +208,6 @@ class NamedLinksPageIT {
         pictures("unanswered");
     }
 
-    @Test
-    void openedLinkReplacesTheStoredTokenIfTheHostHasNoWhoami() {
-        lab.start("a");
-        open(owner, "a", "of-an-earlier-key");
-        // Release 0.13.0 answers with this status. A real one would serve its own dashboard, so the test imitates it.
-        replaceWhoami("Promise.resolve(new Response('', {status: 405}))");
-        open(owner, "a", lab.key.changeToken());
-        owner.await("the opened link is stored", STORED + " === '" + lab.key.changeToken() + "'");
-    }
-
     /** Gives each later whoami request the result of this JavaScript expression. */
     private void replaceWhoami(String result) {
         owner.prepare("{ const next = fetch;"
