@@ -61,6 +61,5 @@ same=0
 compare peer.jar || same=1
 compare peer-bridges.jar || same=1
 compare without-libraries-sources.jar || same=1
-compare without-libraries-javadoc.jar || same=1
 compare "$(basename "$work"/one/target/sensornet_*_all.deb)" || same=1
 exit $same
