@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,6 +43,7 @@ public record StateWords(String zero, String one) {
             KNOWN.stream().flatMap(each -> Stream.of(each.words.zero, each.words.one))).map(word -> word.toLowerCase(Locale.ROOT))
             .collect(Collectors.toSet());
     private static final int MAX_WORD_LENGTH = 12;
+    private static final Pattern NON_LETTERS = Pattern.compile("[^a-z]+");
 
     static Optional<StateWords> of(String column) {
         List<String> parts = Arrays.asList(column.split("[_\\d]+"));
@@ -73,6 +75,11 @@ public record StateWords(String zero, String one) {
             return OptionalInt.of(1);
         }
         return ZEROS.contains(word) ? OptionalInt.of(0) : OptionalInt.empty();
+    }
+
+    /** Returns whether any word of the text can stand for a state in some column. */
+    public static boolean occursIn(String text) {
+        return NON_LETTERS.splitAsStream(text.toLowerCase(Locale.ROOT)).anyMatch(ALL::contains);
     }
 
     /** Returns the word for the value, or empty if the value is neither 0 nor 1. */
