@@ -7,7 +7,8 @@
  * peer may begin a round or give up at any time. Each step is on disk at once, as with --fsync.
  *
  * The model omits messages that arrive after their sender has moved on, discovery, elections, the negotiation of a merge, views below
- * the quorum, incarnations, lost disks and History, sparse view lists, retention, corruption and liveness. It is no proof of the code.
+ * the quorum, incarnations, sparse view lists, retention, corruption and liveness. It is no proof of the code. Here every peer counts
+ * towards the quorum and keeps its disk; history.pml models History and lost disks.
  *
  * The script defines PEERS, QUORUM, ROUNDS (the number of attempted view changes) and READINGS.
  *

@@ -6,9 +6,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import sensornet.base.host.Sandbox;
 import sensornet.findings.DiskFindings;
-import sensornet.group.GroupView;
+import sensornet.findings.MemberFindings;
 import sensornet.internal.health.Finding;
 import sensornet.mdns.GroupName;
+import sensornet.protocol.PeerProtocol;
 import sensornet.status.DiskSpace;
 import sensornet.store.Store;
 
@@ -24,10 +25,11 @@ record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings disk
     }
 
     /** @param name the group's mDNS name, or null without {@code --mdns} */
-    List<Finding> findings(GroupView group, GroupName name) {
+    List<Finding> findings(PeerProtocol protocol, GroupName name) {
         List<Finding> found = new ArrayList<>(all().map(warning -> warning.cause().meaning(warning.meaning())).toList());
         found.addAll(disk.list());
-        found.addAll(logbook.findings(group));
+        found.addAll(logbook.findings(protocol.group()));
+        protocol.avoidedLeaders().forEach(leader -> found.add(MemberFindings.cannotJoin(host, leader)));
         Optional.ofNullable(name).flatMap(GroupName::conflict).ifPresent(conflict -> found.add(
                 Finding.advice("name_taken", "", "the dashboard has moved. " + conflict, "peer link prints the current address")));
         return found;

@@ -10,15 +10,17 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The comments of the Spin model lead a reader to code that exists. scripts/check-model.sh explores the model itself. */
 class SpinModelTest {
     private static final Pattern METHOD = Pattern.compile("\\b([A-Z]\\w+)\\.([a-z]\\w+)");
 
-    @Test
-    void everyMethodThatTheModelNamesExists() throws IOException {
-        List<MatchResult> methods = METHOD.matcher(Files.readString(Path.of("src", "test", "spin", "protocol.pml"))).results().toList();
+    @ParameterizedTest
+    @ValueSource(strings = {"protocol.pml", "history.pml"})
+    void everyMethodThatTheModelNamesExists(String model) throws IOException {
+        List<MatchResult> methods = METHOD.matcher(Files.readString(Path.of("src", "test", "spin", model))).results().toList();
         assertFalse(methods.isEmpty());
         List<Path> sources;
         try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {

@@ -1,5 +1,6 @@
 /*
  * A worn card, for LD_PRELOAD. While the file SLOW_WHILE exists, each write to a file below CARD takes SLOW_MS milliseconds.
+ * While the file FLUSH_WHILE exists, each flush takes FLUSH_MS milliseconds.
  * A read fails with EIO if it touches the sector at BAD_AT of the file with the inode BAD_INODE.
  */
 #define _GNU_SOURCE
@@ -24,6 +25,21 @@ ssize_t pwrite64(int fd, const void *bytes, size_t count, off64_t at) {
         usleep(1000 * atoi(getenv("SLOW_MS")));
     }
     return syscall(SYS_pwrite64, fd, bytes, count, at);
+}
+
+static int flush(long call, int fd) {
+    if (getenv("FLUSH_WHILE") && !access(getenv("FLUSH_WHILE"), F_OK)) {
+        usleep(1000 * atoi(getenv("FLUSH_MS")));
+    }
+    return syscall(call, fd);
+}
+
+int fsync(int fd) {
+    return flush(SYS_fsync, fd);
+}
+
+int fdatasync(int fd) {
+    return flush(SYS_fdatasync, fd);
 }
 
 ssize_t pread64(int fd, void *bytes, size_t count, off64_t at) {

@@ -207,6 +207,9 @@ final class Admission implements ViewListener {
 
     void onReady(Member from, Message.JoinReady m) {
         Joiner joiner = joiners.get(from.identity());
+        if (joiner != null && round.underWay() && !round.takesPart(from.identity())) {
+            group.send(from, new Message.Wait()); // On slow disks, a round outlasts the joiner's patience.
+        }
         if (!group.leading() || joiner == null) {
             belowQuorum.onReady(from.identity());
             return;

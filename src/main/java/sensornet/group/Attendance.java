@@ -27,7 +27,8 @@ final class Attendance {
         Report report;
         long deadline;
         long repeatAt;
-        long levellingSince;
+        /** When it was first asked for its promise, or to become level. */
+        long askedAt;
 
         private Invited(Member member) {
             this.member = member;

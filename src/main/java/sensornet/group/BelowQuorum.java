@@ -151,7 +151,7 @@ final class BelowQuorum implements ViewListener {
             group.others().forEach(this::onHeardOf);
             contacts.values().removeIf(c -> group.now() - c.heardAt > FRESH_MS);
             for (Contact c : contacts.values()) {
-                group.send(c.member, self.join(group.promised(), Message.Join.WOULD_FOLLOW));
+                group.send(c.member, self.wouldFollow());
             }
             if (!group.leading()) {
                 group.broadcast(self.request()); // leaders beacon instead
@@ -179,8 +179,8 @@ final class BelowQuorum implements ViewListener {
      */
     private List<Member> followers() {
         List<Member> all = new ArrayList<>();
-        int withHistory = group.shown().tag().isNone() ? 0 : 1;
-        boolean isEmpty = group.shown().last() == 0;
+        int withHistory = self.atStake().tag().isNone() ? 0 : 1;
+        boolean isEmpty = self.atStake().last() == 0;
         for (Contact c : contacts.values()) {
             if (group.now() - c.followsAt <= FRESH_MS) {
                 all.add(c.member);

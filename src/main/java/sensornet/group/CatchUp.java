@@ -6,7 +6,9 @@ import org.slf4j.LoggerFactory;
 import sensornet.journal.StoreEvents.CutResult;
 import sensornet.model.Base;
 import sensornet.model.Entries;
+import sensornet.model.History;
 import sensornet.model.Member;
+import sensornet.model.Offer;
 import sensornet.model.Standing;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
@@ -33,6 +35,8 @@ final class CatchUp {
     private static final long HOLD_MS = 250;
     /** Twice as much, each rounded up to whole pieces, may wait for the own disk: a network can be faster than that (G10). */
     private static final int AHEAD_OF_DISK = 512 * 1024;
+    /** So many bytes do not fit into the packets of a path with a wrong MTU. */
+    private static final int SAMPLE_BYTES = 3_000;
 
     /** The class that started the catch-up. */
     interface Listener {
@@ -43,7 +47,7 @@ final class CatchUp {
         void onCatchUpFailed(String reason);
     }
 
-    private enum State { IDLE, WAITING, COMPARING, CUTTING, ASKING_BASE, FETCHING }
+    private enum State { IDLE, WAITING, SAMPLING, COMPARING, CUTTING, ASKING_BASE, FETCHING }
 
     private final GroupView group;
     private State state = State.IDLE;
@@ -56,6 +60,10 @@ final class CatchUp {
     private PrefixSearch search;
     private BaseTransfer base;
     private ViewId compared;
+    /** The sample has arrived up to this entry. */
+    private long sampled;
+    /** Null if the catch-up goes on after the sample. */
+    private Runnable afterSample;
     private long asked;
     private long askedAt;
     /** Goes with the first question after a cut until that is answered, and finds bit rot. */
@@ -63,6 +71,7 @@ final class CatchUp {
     private long retryMs;
     private long retryAt;
     private long giveUpAt;
+    private long waitsCountUntil;
     /** A newcomer's least distance from the source's end so far, and since when. */
     private long leastRest;
     private long nearerAt;
@@ -72,7 +81,6 @@ final class CatchUp {
     /** To be on disk before {@link #takenBytes} begins anew. */
     private long toStore;
     private boolean waitsForDisk;
-    private long storedBefore;
 
     CatchUp(GroupView group) {
         this.group = group;
@@ -83,6 +91,49 @@ final class CatchUp {
      * @param target where the journals are level, null for "nearly where the source is then"
      */
     void start(Member source, ViewId context, List<ViewSpan> spans, Standing target, Listener listener) {
+        reset(source, context, spans, target, listener);
+        if (group.journal().cutting()) {
+            return; // an earlier user's cut is under way; its end starts ours
+        }
+        long common = group.journal().commonWith(spans);
+        if (target == null && common < group.journal().committed()) {
+            askForSample(common);
+        } else {
+            findCommonPrefix();
+        }
+    }
+
+    /** Only fetches a sample, and changes nothing. So a peer can do this while it has a view in force. */
+    void sample(Offer offer, Runnable onArrived) {
+        reset(offer.leader(), offer.view(), offer.spans(), null, null);
+        afterSample = onArrived;
+        askForSample(group.journal().commonWith(spans));
+    }
+
+    /** No shown row is cut before a sample has arrived: a path with a wrong MTU carries only small messages (attack F34). */
+    private void askForSample(long after) {
+        state = State.SAMPLING;
+        sampled = after;
+        asked = after + 1;
+        ask(Message.Fetch.NO_HASH);
+    }
+
+    private void onSampleEnd(Message.Fetched m) {
+        if (sampled < m.next() - 1) {
+            return; // it is asked for again
+        }
+        if (takenBytes < SAMPLE_BYTES && sampled < m.last()) {
+            askForSample(sampled);
+        } else if (afterSample == null) {
+            progress();
+            findCommonPrefix();
+        } else {
+            cancel();
+            afterSample.run();
+        }
+    }
+
+    private void reset(Member source, ViewId context, List<ViewSpan> spans, Standing target, Listener listener) {
         this.source = source;
         this.context = context;
         this.spans = spans;
@@ -96,10 +147,8 @@ final class CatchUp {
         takenBytes = 0;
         toStore = 0;
         waitsForDisk = false;
+        afterSample = null;
         progress();
-        if (!group.journal().cutting()) {
-            findCommonPrefix();
-        } // else: an earlier user's cut is under way; its end starts ours
     }
 
     private void findCommonPrefix() {
@@ -152,6 +201,10 @@ final class CatchUp {
             return;
         }
         progress();
+        if (state == State.SAMPLING) {
+            askForSample(m.upTo());
+            return;
+        }
         OwnJournal journal = group.journal();
         boolean same = state == State.COMPARING && search.maybeSame(m.upTo()) && journal.trimmed() <= m.upTo()
                 && journal.viewAt(m.upTo()).equals(m.view());
@@ -214,6 +267,7 @@ final class CatchUp {
         if (group.journal().cutting()) {
             return;
         }
+        progress();
         if (state == State.WAITING) {
             findCommonPrefix();
         } else if (state == State.CUTTING) {
@@ -257,15 +311,18 @@ final class CatchUp {
         return true;
     }
 
-    /** Returns whether the disk made progress while this peer was waiting for it: that counts as progress, too. */
-    boolean onStored() {
-        if (state != State.FETCHING || !waitsForDisk || group.journal().durableLast() == storedBefore) {
-            return false;
+    void onStored() {
+        if (state == State.FETCHING && waitsForDisk) {
+            progress();
+            fetchNext(Message.Fetch.NO_HASH);
         }
-        storedBefore = group.journal().durableLast();
-        progress();
-        fetchNext(Message.Fetch.NO_HASH);
-        return true;
+    }
+
+    /** The answer waits for the source's slow disk. */
+    void onWait(Member from) {
+        if (isFrom(from)) {
+            giveUpAt = Math.max(giveUpAt, Math.min(group.now() + group.settings().electionTimeoutMs(), waitsCountUntil));
+        }
     }
 
     private void ask(long hashBefore) {
@@ -290,6 +347,11 @@ final class CatchUp {
             return;
         }
         Entries entries = m.entries();
+        if (state == State.SAMPLING && entries.first() <= sampled + 1 && entries.last() > sampled) {
+            sampled = entries.last();
+            takenBytes += entries.run().size();
+            progress();
+        }
         if (state == State.COMPARING) {
             if (entries.first() <= asked && asked <= entries.last()) {
                 compared = m.stamp();
@@ -306,13 +368,26 @@ final class CatchUp {
         }
         // Entries without the mark of their view would make two journals look different that are the same, or the
         // other way round: the mark may have been lost with a link, or come while a cut was under way.
-        if (!group.journal().continues(entries) || !m.stamp().equals(group.journal().tag())) {
+        boolean isNext = entries.first() == next && m.stamp().equals(group.journal().tag());
+        if (isNext && group.journal().continues(entries)) {
+            group.journal().append(entries, true);
+            takenBytes += entries.run().size();
+            progress();
+        } else if (isNext && !spans.isEmpty()) {
+            fetchEverythingAgain();
+        } else {
             group.count("fetched_out_of_order");
-            return;
         }
-        group.journal().append(entries, true);
-        takenBytes += entries.run().size();
-        progress();
+    }
+
+    /** A repair has given the next entry's counter to another reading. The running hash does not cover origins, so the place is unknown. */
+    private void fetchEverythingAgain() {
+        LOG.warn("The journal attributes readings to other hosts than that of {} does, as can happen after a repair: fetching everything again",
+                source.id());
+        spans = List.of();
+        state = State.WAITING;
+        group.setHistory(History.NONE); // Without its journal, this peer must not count towards a quorum (attack F4).
+        group.cutJournal(0, null);
     }
 
     void onMark(Member from, Message.FetchedMark m) {
@@ -331,6 +406,10 @@ final class CatchUp {
 
     void onFetched(Member from, Message.Fetched m) {
         if (!expects(from, m.context()) || m.from() != asked || waitsForDisk) {
+            return;
+        }
+        if (state == State.SAMPLING) {
+            onSampleEnd(m);
             return;
         }
         if (state == State.COMPARING) {
@@ -396,9 +475,13 @@ final class CatchUp {
         if (state == State.IDLE) {
             return;
         }
-        if (group.now() >= giveUpAt) {
+        if (state == State.WAITING || state == State.CUTTING || waitsForDisk) {
+            if (group.diskHangs()) {
+                fail("the disk of this host hangs");
+            }
+        } else if (group.now() >= giveUpAt) {
             fail("no progress in " + group.settings().electionTimeoutMs() + "ms");
-        } else if (state != State.WAITING && state != State.CUTTING && !waitsForDisk && group.now() >= retryAt) {
+        } else if (group.now() >= retryAt) {
             askAgain();
         }
     }
@@ -410,13 +493,14 @@ final class CatchUp {
     }
 
     private boolean expects(Member from, ViewId ofContext) {
-        boolean asking = state == State.COMPARING || state == State.ASKING_BASE || state == State.FETCHING;
+        boolean asking = state != State.WAITING && state != State.CUTTING;
         return asking && isFrom(from) && context.equals(ofContext);
     }
 
     /** Whatever comes is a sign that the rest is under way. */
     private void progress() {
         giveUpAt = group.now() + group.settings().electionTimeoutMs();
+        waitsCountUntil = group.now() + group.settings().heartbeatTimeoutMs();
         retryAt = group.now() + retryMs;
     }
 
@@ -428,8 +512,9 @@ final class CatchUp {
 
     private void fail(String reason) {
         Listener failed = listener;
-        String text = "catching up from " + source.id() + ": " + reason;
         cancel();
-        failed.onCatchUpFailed(text);
+        if (failed != null) {
+            failed.onCatchUpFailed("catching up from " + source.id() + ": " + reason);
+        }
     }
 }

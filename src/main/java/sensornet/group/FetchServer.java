@@ -46,6 +46,8 @@ final class FetchServer {
         final Member member;
         /** Its newest question, null if that was taken up. */
         Message.Fetch question;
+        /** Its newest question, null if that was answered. */
+        Message.Fetch unanswered;
         int piece = MIN_PIECE;
         /** Where it asks on, if it has got the piece before. */
         long next;
@@ -61,6 +63,7 @@ final class FetchServer {
 
         void ask(Message.Fetch m, long now, int most) {
             question = m;
+            unanswered = m;
             if (m.from() != next) { // it begins, or compares a single place, or has lost something, or asks again
                 piece = MIN_PIECE;
                 timed = false;
@@ -124,11 +127,21 @@ final class FetchServer {
             askers.keySet().removeIf(other -> !mayAsk(other));
             asker = new Asker(from);
             askers.put(from.identity(), asker);
+        } else if (m.equals(asker.unanswered)) {
+            sayWait(from);
+            return;
         } else if (asker.question != null) {
             group.count("fetch_replaced");
         }
         asker.ask(m, group.now(), asker == servedLast ? MAX_LONE_PIECE : MAX_PIECE);
         readNext();
+    }
+
+    /** The read waits behind the flushes of a slow disk. That says nothing about the link, so the size of the pieces stays. */
+    private void sayWait(Member asker) {
+        if (!group.diskHangs() && refusals.allows(asker.identity(), group.now())) {
+            group.send(asker, new Message.Wait());
+        }
     }
 
     /**
@@ -224,6 +237,7 @@ final class FetchServer {
 
     void onBase(Object tag, Base base) {
         end((Reading) tag, done -> {
+            done.asker().unanswered = null;
             if (base != null) { // else this journal was cut meanwhile, and the asker asks again
                 BaseTransfer.send(base, done.context(), line -> group.send(done.asker().member, line));
             }
@@ -251,6 +265,7 @@ final class FetchServer {
 
     private void answer(Reading done, ReadResult read) {
         Asker asker = done.asker();
+        asker.unanswered = null;
         long trimmed = group.journal().trimmed();
         if (read.from() <= trimmed) {
             group.send(asker.member, new Message.Trimmed(done.context(), read.from(), trimmed, group.journal().viewAt(trimmed)));

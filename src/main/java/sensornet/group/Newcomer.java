@@ -27,7 +27,7 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
     private final GroupView group;
     private final SelfDescription self;
     private final CatchUp catchUp;
-    private final JoinFailures failures;
+    private final AvoidedLeaders avoided;
 
     private long askAt;
     private long askSeedsAt;
@@ -46,17 +46,17 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
     private boolean answered;
     private boolean ready;
     private long repeatAt;
+    /** For the answer, and for the admission. In between, CatchUp has its own deadline. */
     private long joinDeadline;
     /** Leaders that offer and do not answer a JOIN: they reach this peer, and it does not reach them. */
     private final Shunned unreached = new Shunned(16);
 
-    Newcomer(GroupView group, SelfDescription self, CatchUp catchUp) {
+    Newcomer(GroupView group, SelfDescription self, CatchUp catchUp, AvoidedLeaders avoided) {
         this.group = group;
         this.self = self;
         this.catchUp = catchUp;
-        failures = new JoinFailures(group);
+        this.avoided = avoided;
         group.addListener(this);
-        group.addListener(failures);
     }
 
     /** Gives up whatever view or offer there was and looks for a group. */
@@ -110,6 +110,9 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
     }
 
     void onTick() {
+        if (group.journal().cutting()) { // Offers are ignored meanwhile, so this time must not count as silence.
+            aloneAt = Math.max(aloneAt, group.now() + group.settings().joinTimeoutMs());
+        }
         if (shallLeadAlone() && conflict != null && !wasInView) {
             group.stop(1, conflict);
         } else if (group.phase() == Phase.SEARCHING) {
@@ -117,13 +120,41 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
         } else if (group.phase() == Phase.JOINING) {
             if (group.now() >= joinDeadline && !answered) {
                 shunUnreached();
-            } else if (group.now() >= joinDeadline) {
+            } else if (group.now() >= joinDeadline && ready) {
                 search("not admitted by " + target.leader().id() + " in time");
-            } else if (!answered && group.now() >= repeatAt) {
-                sayJoin();
-            } else if (ready && group.now() >= repeatAt) {
-                sayReady();
+            } else if (group.now() >= repeatAt) {
+                repeat();
             }
+        }
+    }
+
+    private void repeat() {
+        if (!answered) {
+            sayJoin();
+        } else if (ready) {
+            sayReady();
+        } else if (group.isStoring()) { // The leader forgets a joiner that is silent during a long cut.
+            repeatAt = group.now() + READY_EVERY_MS;
+            group.send(target.leader(), new Message.Wait());
+        }
+    }
+
+    private boolean ignores(Member leader) {
+        return unreached.contains(leader.identity().toString(), group.now()) || avoids(leader);
+    }
+
+    boolean avoids(Member leader) {
+        return avoided.contains(leader.identity());
+    }
+
+    /** Finds out, if that is due, whether copying from an avoided leader works again. This peer keeps its view, and goes on recording. */
+    void tryAgain(Offer offer) {
+        Member leader = offer.leader();
+        avoided.onOffer(leader);
+        if (avoided.isTrialDue(leader)) {
+            avoided.postponeTrial(leader);
+            group.send(leader, self.join(offer.view(), ++request)); // A leader serves only peers that have sent JOIN.
+            catchUp.sample(offer, () -> avoided.onTrialPassed(leader));
         }
     }
 
@@ -146,8 +177,7 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
         Standing theirs = request.standing();
         boolean ahead = request.leading() ? isFurtherThan(theirs)
                 : compare(theirs, request.from().identity()) > 0;
-        if (group.phase() != Phase.SEARCHING || ahead
-                || unreached.contains(request.from().identity().toString(), group.now())) {
+        if (group.phase() != Phase.SEARCHING || ahead || ignores(request.from())) {
             return;
         }
         long patience = request.leading() ? 1_000 : 2 * ASK_EVERY_MS;
@@ -189,8 +219,7 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
             return;
         }
         boolean again = isJoining(offer.leader().identity()) && offer.view().isAbove(target.view());
-        if (group.phase() != Phase.SEARCHING && !again || group.journal().cutting()
-                || unreached.contains(offer.leader().identity().toString(), group.now())) {
+        if (group.phase() != Phase.SEARCHING && !again || group.journal().cutting() || !again && ignores(offer.leader())) {
             return;
         }
         if (isAbsurd(offer)) {
@@ -266,8 +295,8 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
         answered = true;
         unreached.forget(offer.leader().identity().toString());
         target = offer;
-        joinDeadline = group.now() + 2 * group.settings().electionTimeoutMs();
         if (offer.quorate()) {
+            group.onQuorateOffer();
             catchUp.start(offer.leader(), offer.view(), offer.spans(), null, this);
         } else {
             onLevel(); // below the quorum nothing is cut or fetched: the round will see who is best (F3)
@@ -288,7 +317,7 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
         answered = false;
         toldToWait = false;
         request++;
-        failures.onAttempt(offer.leader());
+        avoided.onAttempt(offer.leader());
         group.enter(Phase.JOINING, new PhaseReason(PhaseReason.Kind.OFFER, offer.leader().id(), "offer of " + offer.leader()));
         joinDeadline = group.now() + group.settings().electionTimeoutMs();
         sayJoin();
@@ -309,13 +338,6 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
     @Override
     public void onCatchUpFailed(String reason) {
         search(reason);
-    }
-
-    /** While pieces arrive the deadline moves; CatchUp has its own for when they do not. */
-    void onCatchUpProgress() {
-        if (group.phase() == Phase.JOINING && !ready) {
-            joinDeadline = group.now() + 2 * group.settings().electionTimeoutMs();
-        }
     }
 
     void onTargetGone(Identity peer, String reason) {

@@ -84,6 +84,10 @@ final class StoreProgress {
         }
     }
 
+    void onFlushed(long now) {
+        progressAt = now;
+    }
+
     boolean isStored(long ticket) {
         return stored >= ticket;
     }

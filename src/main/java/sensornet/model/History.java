@@ -11,11 +11,10 @@ public enum History {
      */
     NONE,
     /**
-     * The peer was level in the round of a first start, when nobody had any history, so nothing was shown without it.
-     * This differs from NONE so that a crash in the middle of the very first round does not turn half of its peers into
-     * amnesiacs.
+     * The peer was level in a quorate round, and knows of no quorate view yet. It counts towards the quorum, but unlike a FULL peer
+     * it lets peers without history count too. Otherwise an interrupted first round could leave too few peers that count.
      */
     FOUNDING,
-    /** The peer was level in a quorate round, and still has that journal. */
+    /** The peer has installed a quorate view, or was level after the offer of one. It still has that journal. */
     FULL
 }

@@ -6,15 +6,23 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** A disk that measures how long it takes to write and force something to it. Everything else is passed on unchanged. */
 public final class TimedDisk implements Disk {
+    private static final long LONG_FORCE_NANOS = 100_000_000;
+
     private final Disk disk;
     private final LongAdder forces = new LongAdder();
     private final LongAdder nanos = new LongAdder();
     /** Apart, since the system's cache can keep appends quick while every force is slow. */
     private final WriteTimes appendTimes = new WriteTimes();
     private final WriteTimes forceTimes = new WriteTimes();
+    private volatile Runnable afterLongForce = () -> { };
 
     public TimedDisk(Disk disk) {
         this.disk = disk;
+    }
+
+    /** Sets the listener that runs after each force of a tenth of a second or more, on the thread that has forced. */
+    public void afterLongForce(Runnable listener) {
+        afterLongForce = listener;
     }
 
     /** How many times something was forced. Any thread. */
@@ -43,6 +51,9 @@ public final class TimedDisk implements Disk {
         nanos.add(took);
         forceTimes.add(took);
         forces.increment();
+        if (took >= LONG_FORCE_NANOS) {
+            afterLongForce.run();
+        }
     }
 
     @Override

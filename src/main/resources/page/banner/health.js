@@ -98,6 +98,11 @@ function causes(s, group) {
 function sentence(s) {
   const id = s.peer.id, held = count(readingsUpTo(s.log.delivered, s)), missing = Object.keys(s.missing_since);
   const there = s.view ? s.view.members.map(m => m.id) : [id];
+  if (s.view && !s.view.quorate && there.length >= s.view.quorum) {
+    return {level: 'bad', kinds: ['below_quorum'], head: `Nothing is recorded: fewer than ${s.view.quorum} of the connected hosts have the history.`,
+      text: 'A host with a new or cleared disk does not count. Start another host that has the history. If there is none, stop all hosts, '
+        + `run them with --quorum 1 until all have the readings, and then restart them with --quorum ${s.view.quorum}.`};
+  }
   if (s.view && !s.view.quorate) {
     return {level: 'bad', kinds: ['below_quorum'], head: `Nothing is recorded: the group has only ${there.length} of the ${s.view.quorum} hosts that it needs.`,
       text: 'New readings are queued and recorded later. Start the other hosts, or repair the network between them.'};

@@ -1,6 +1,7 @@
 package sensornet.findings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
@@ -34,8 +35,15 @@ class MemberFindingsTest {
         assertEquals(List.of(MemberFindings.oldRelease("b")), troubles(List.of(SELF, old), true, true));
     }
 
+    @Test
+    void enoughHostsWithoutAQuorumAreToldToLowerItAndNotToStartOthers() {
+        Member withNewDisk = new Member(Identity.drawn("b", 1), "127.0.0.1", 2);
+        assertTrue(troubles(List.of(SELF, withNewDisk), false, true).get(0).remedy().contains("run them with --quorum 1"));
+        assertTrue(troubles(List.of(SELF), false, true).get(0).remedy().contains("repair the network"));
+    }
+
     private static List<Finding> troubles(List<Member> members, boolean isQuorate, boolean isCaughtUp) {
-        Snapshot state = new Snapshot(null, SELF, "g", null, null, new View(null, members, isQuorate), true, true, 1, 0, 0, 0, 0, 0,
+        Snapshot state = new Snapshot(null, SELF, "g", null, null, new View(null, members, isQuorate), true, true, 2, 0, 0, 0, 0, 0,
                 null, 0, List.of(), 0, 0, List.of(), null, 0, null, null, null, List.of(), null, List.of(), List.of(), null);
         Roster roster = new Roster("a", members.stream().map(Member::id).toList(), isQuorate, isCaughtUp);
         return new FindingList(MemberFindings.ofView(state, roster, "")).of(Finding.Severity.TROUBLE);

@@ -50,6 +50,16 @@ class AdmissionTest {
     }
 
     @Test
+    void readyJoinerIsToldToWaitDuringARoundWithoutIt() {
+        joins(C);
+        a.membership.onGone(B.identity(), Failure.KILLED);
+        assertEquals(Phase.COORDINATING, a.group.phase());
+        int before = a.count(C, Message.Wait.class);
+        isReady(C);
+        assertEquals(before + 1, a.count(C, Message.Wait.class));
+    }
+
+    @Test
     void hostOfAnOldReleaseGetsNoOffer() {
         Member old = new Member(new Identity("c", 0x5e4509L << 40), C.host(), C.port());
         a.membership.onRequest(request(old));

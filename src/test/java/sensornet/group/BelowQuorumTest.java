@@ -13,10 +13,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import sensornet.group.PeerEvents.ProbeResult;
 import sensornet.model.GroupOptions;
+import sensornet.model.History;
 import sensornet.model.Member;
 import sensornet.model.Offer;
 import sensornet.model.Standing;
 import sensornet.model.ViewId;
+import sensornet.model.ViewMark;
 import sensornet.wire.Message;
 
 /** A is in a view that B leads. The two are one short of the quorum. */
@@ -68,6 +70,16 @@ class BelowQuorumTest {
         PeerFixture enough = new PeerFixture(A, 2).in(B, A, B);
         enough.hears(C, new Message.Join(ViewId.NONE, C, NOTHING, 0, enough.group.settings().options(), Message.Join.WOULD_FOLLOW));
         assertEquals(0, enough.count(C, Message.JoinReady.class), "this view has the quorum");
+    }
+
+    /** An interrupted round after a raised quorum leaves this state (attack F33). */
+    @Test
+    void rowsOfAFoundingPeerDoNotKeepEmptyFollowersFromCounting() {
+        a.group.journal().mark(new ViewMark(new ViewId(1, A.identity()), 1));
+        a.holding(9);
+        a.group.setHistory(History.FOUNDING);
+        followed(NOTHING, 2 * ELECTION_TIMEOUT_MS + 500);
+        assertEquals(Phase.COORDINATING, a.group.phase());
     }
 
     @Test

@@ -17,6 +17,7 @@ import sensornet.journal.JournalSnapshot;
 import sensornet.journal.StoreEvents.CutResult;
 import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
+import sensornet.model.History;
 import sensornet.model.Identity;
 import sensornet.model.Standing;
 import sensornet.model.ViewId;
@@ -149,7 +150,7 @@ class CatchUpTest {
             peer.group().journal().mark(new ViewMark(first, 1));
             peer.group().journal().append(new Entries(1, GroupFixture.run(A, 1, 10)));
             peer.group().journal().commit(10);
-            catchUp.start(A, VIEW, List.of(new ViewSpan(VIEW, 20, 30)), null, NOBODY);
+            startAndSample(catchUp, NOBODY);
             for (long seq : List.of(10L, 5L)) {
                 assertEquals(seq, asked(peer));
                 catchUp.onEntries(A, new Message.FetchedEntries(VIEW, VIEW, new Entries(seq, GroupFixture.run(A, seq, 1))));
@@ -171,7 +172,7 @@ class CatchUpTest {
             journal.append(new Entries(5 * epoch - 4, GroupFixture.run(A, 5 * epoch - 4, 5)));
         }
         journal.commit(10);
-        catchUp.start(A, VIEW, List.of(new ViewSpan(VIEW, 20, 30)), null, NOBODY);
+        startAndSample(catchUp, NOBODY);
         answer(10, VIEW);
         answer(5, new ViewId(1, A.identity()));
         assertEquals(7, asked());
@@ -207,6 +208,13 @@ class CatchUpTest {
         return new Message.FetchedOrigins(VIEW, seq, lastOf);
     }
 
+    /** The source's view list does not reach back to the shown rows, so a sample of its 30 entries comes first. */
+    private static void startAndSample(CatchUp catchUp, CatchUp.Listener listener) {
+        catchUp.start(A, VIEW, List.of(new ViewSpan(VIEW, 20, 30)), null, listener);
+        catchUp.onEntries(A, new Message.FetchedEntries(VIEW, VIEW, new Entries(1, GroupFixture.run(A, 1, 30))));
+        catchUp.onFetched(A, new Message.Fetched(VIEW, 1, 31, 30, 30, true));
+    }
+
     private long asked() {
         return asked(peer);
     }
@@ -238,12 +246,12 @@ class CatchUpTest {
         }
         int ahead = pieces * readings;
         assertTrue(ahead > 1 << 20 && ahead < 3 << 20, ahead + " bytes");
-        assertFalse(catchUp.onStored(), "the disk has done nothing");
+        catchUp.onStored();
         peer.pass(4_000);
         catchUp.onTick();
         assertEquals(pieces, peer.sent(Message.Fetch.class).size());
         peer.diskIsDone();
-        assertTrue(catchUp.onStored());
+        catchUp.onStored();
         assertEquals(ahead + 1, asked());
     }
 
@@ -271,6 +279,25 @@ class CatchUpTest {
         assertEquals(0, peer.group().journal().last());
         assertEquals(List.of("fetched_out_of_order"), peer.counted());
         catchUp.onFetched(A, new Message.Fetched(VIEW, 1, 8, 8, 0, true));
+        assertEquals(1, asked());
+    }
+
+    /** A repair has attributed the first reading to A. The source's second entry is the one that A really took. */
+    @Test
+    void entryWithACounterThatTheJournalAlreadyHasMakesItFetchEverythingAgain() {
+        ViewMark mark = new ViewMark(VIEW, 1);
+        peer.group().journal().mark(mark);
+        peer.group().journal().append(new Entries(1, GroupFixture.run(A, 1, 1)));
+        peer.group().setHistory(History.FULL);
+        catchUp.start(A, VIEW, List.of(new ViewSpan(VIEW, 1, 2)), null, NOBODY);
+        catchUp.onCut(new CutResult(new JournalSnapshot(0, 1, 0, 1, Map.of(A.identity(), 1L), List.of(mark)), 0, 0, null));
+        catchUp.onEntries(A, new Message.FetchedEntries(VIEW, VIEW, new Entries(2, GroupFixture.run(A, 1, 1))));
+        assertEquals(new StoreOp.Cut(0, null), peer.stored(peer.stored() - 1));
+        assertEquals(History.NONE, peer.group().report().history());
+
+        CutResult empty = new CutResult(new JournalSnapshot(0, 0, 0, 1, Map.of(), List.of()), 0, 0, null);
+        catchUp.onCut(empty);
+        catchUp.onCut(empty);
         assertEquals(1, asked());
     }
 
@@ -384,7 +411,7 @@ class CatchUpTest {
         peer.group().journal().mark(new ViewMark(new ViewId(1, A.identity()), 1));
         peer.group().journal().append(new Entries(1, GroupFixture.run(A, 1, 10)));
         peer.group().journal().commit(10);
-        catchUp.start(A, VIEW, List.of(new ViewSpan(VIEW, 20, 30)), null, collecting(ends));
+        startAndSample(catchUp, collecting(ends));
         for (long seq : List.of(10L, 5L, 2L)) {
             peer.pass(GroupFixture.ELECTION_TIMEOUT_MS - 1);
             answer(seq, VIEW);

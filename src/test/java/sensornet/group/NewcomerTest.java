@@ -30,7 +30,7 @@ class NewcomerTest {
     private static final ViewId VIEW = new ViewId(4, C.identity());
     private static final Standing NOTHING = new Standing(ViewId.NONE, 0);
 
-    private final PeerFixture a = new PeerFixture(A);
+    private PeerFixture a = new PeerFixture(A);
 
     @BeforeEach
     void starts() {
@@ -236,25 +236,36 @@ class NewcomerTest {
     }
 
     @Test
-    void theThirdFailedAttemptIsLoggedAndThenOneEveryFiveMinutes() {
-        try (LogLines log = new LogLines(JoinFailures.class, Level.WARN)) {
+    void thirdFailedAttemptIsLoggedAndThePeerThenLeadsAlone() {
+        try (LogLines log = new LogLines(AvoidedLeaders.class, Level.WARN)) {
             failsToFetch(2);
             assertEquals(List.of(), log.all());
             failsToFetch(1);
             assertEquals(1, log.all().size());
             String warning = log.all().get(0);
-            assertTrue(warning.startsWith("Cannot finish joining the group led by c at 127.0.0.1:5003: 3 attempts have failed"), warning);
-            List.of("no progress", "MTU", "firewall", "disk").forEach(cause -> assertTrue(warning.contains(cause), warning));
-            failsToFetch((int) (Duration.ofMinutes(5).toMillis() / ELECTION_TIMEOUT_MS) - 1);
+            assertTrue(warning.startsWith("Cannot finish joining the group led by c at 127.0.0.1:5003"), warning);
+            List.of("no progress", "MTU", "firewall").forEach(cause -> assertTrue(warning.contains(cause), warning));
+        }
+        offersLaterView(0);
+        assertEquals(3, a.count(C, Message.Join.class));
+        assertTrue(aloneAfter(C, request(C, true), HEARTBEAT_TIMEOUT_MS) <= 2 * JOIN_TIMEOUT_MS);
+    }
+
+    @Test
+    void leaderThatEndsEachAttemptAtOnceIsLoggedButNotAvoided() {
+        try (LogLines log = new LogLines(AvoidedLeaders.class, Level.WARN)) {
+            for (int attempt = 0; attempt < 5; attempt++) {
+                offersLaterView(0);
+                assertEquals(Phase.JOINING, a.group.phase());
+                a.hears(C, new Message.Stale(new ViewId(10, B.identity()), B, 10));
+            }
             assertEquals(1, log.all().size());
-            failsToFetch(1);
-            assertEquals(2, log.all().size());
         }
     }
 
     @Test
     void joiningAGroupResetsTheFailedAttemptsAndLeavingItIsNoFailure() {
-        try (LogLines log = new LogLines(JoinFailures.class, Level.WARN)) {
+        try (LogLines log = new LogLines(AvoidedLeaders.class, Level.WARN)) {
             failsToFetch(2);
             offers(C, 0);
             a.in(C, A, C);
@@ -266,7 +277,7 @@ class NewcomerTest {
 
     @Test
     void leadingAloneDoesNotResetTheFailedAttempts() {
-        try (LogLines log = new LogLines(JoinFailures.class, Level.WARN)) {
+        try (LogLines log = new LogLines(AvoidedLeaders.class, Level.WARN)) {
             failsToFetch(2);
             a.in(A, A);
             a.membership.start();
@@ -297,9 +308,10 @@ class NewcomerTest {
         assertEquals("1 refused by c at 127.0.0.1:5003: its id is taken", a.outside.stopped());
     }
 
-    /** The first round of all: nobody has any history, and nothing was shown without this peer. */
     @Test
-    void whoIsLevelWithAnEmptyRecordHasAHistoryOfTheFoundingOnly() {
+    void joinerOfAQuorateViewSaysThatItIsLevelOnlyWhenItsHistoryIsOnDisk() {
+        a = new PeerFixture(A, 2);
+        a.membership.start();
         isLevel();
         ViewId round = a.next(C);
         a.hears(C, new Message.Coordinator("c", round));
@@ -309,7 +321,7 @@ class NewcomerTest {
         assertEquals(0, a.count(C, Message.Levelled.class), "not on disk yet");
         a.diskIsDone();
         assertEquals(1, a.count(C, Message.Levelled.class));
-        assertEquals(History.FOUNDING, a.group.report().history());
+        assertEquals(History.FULL, a.group.report().history());
     }
 
     @Test

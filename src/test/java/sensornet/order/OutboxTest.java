@@ -219,8 +219,8 @@ class OutboxTest {
     private void assertLeavesWith(int readings) {
         try (LogLines log = new LogLines(Outbox.class)) {
             outbox.onEnd();
-            assertEquals(List.of("Leaving with " + readings + " readings that the group has not taken; with --keep-data they are put in at "
-                    + "the next start"), log.all());
+            assertEquals(List.of("Leaving with " + readings + " readings that the group has not taken; they are submitted at the "
+                    + "next startup, if it continues the data"), log.all());
         }
     }
 

@@ -48,7 +48,7 @@ final class AlarmHosts {
             long started = g.nowMs();
             follow(reading -> { }); // The member's feed begins with the newest rows of this history.
             member = new AlarmMember(new Dated(g.sim.logbooks.of(peer.host()).logbook, peer),
-                    new Lookback(record, ImportedRows.NONE, new SensorNames() { }), new OwnHost(true, () -> null),
+                    new Lookback(record, ImportedRows.NONE, new SensorNames() { }), new OwnHost(true, true, () -> null),
                     channelsOf.apply(name), darkMsOf.applyAsLong(name),
                     () -> new Now(g.nowMs() - started, g.sim.time.of(peer.host())));
         }

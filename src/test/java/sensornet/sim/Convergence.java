@@ -188,7 +188,12 @@ final class Convergence {
     private void sensorsInOrder() {
         JournalModel journal = sim.hosts.get(0).journal();
         Map<String, Long> newest = new HashMap<>();
+        Map<Integer, Integer> firstCopies = new HashMap<>();
         for (int seq = 1; seq <= journal.last(); seq++) {
+            Integer first = firstCopies.putIfAbsent(sim.ledger.whole(journal.at(seq)), journal.at(seq));
+            if (first != null && sim.invariants.kept.mayBeDoubled(first, journal.at(seq))) {
+                continue; // The order applies to the first copy of a reading that a repair has duplicated.
+            }
             Ledger.Reading reading = sim.ledger.reading(sim.ledger.whole(journal.at(seq)));
             boolean stillRuns = sim.hostOf(reading.origin().id()).peer().origin().equals(reading.origin());
             Long before = newest.put(reading.origin() + " " + reading.sensor(), reading.n());

@@ -98,6 +98,8 @@ final class Faults {
             }
             case BACKUP_RESTORED -> backUpOrRestore(host);
             case SLOW_LINE -> slowDown(host);
+            case SLOW_FLUSHES -> slowFlushes(host);
+            case NARROW_PATH -> narrowPaths(host);
             default -> throw new IllegalStateException(fault.toString());
         }
     }
@@ -140,6 +142,20 @@ final class Faults {
         sim.count(Fault.SLOW_LINE);
         sim.bandwidth.limit(host, sim.faultRng.spread(2_000, 500_000));
         sim.clock.after(longTime() * SimClock.MS, () -> sim.bandwidth.limit(host, 0));
+    }
+
+    /** Its flushes get slow for a while, sometimes too slow to stay in the group. */
+    private void slowFlushes(SimHost host) {
+        sim.count(Fault.SLOW_FLUSHES);
+        host.slowFlushes(sim.faultRng.spread(10, sim.plan.settings().heartbeatTimeoutMs() / 2));
+        sim.clock.after(2 * longTime() * SimClock.MS, () -> host.slowFlushes(0));
+    }
+
+    /** Its large packets get lost for a while. */
+    private void narrowPaths(SimHost host) {
+        sim.count(Fault.NARROW_PATH);
+        sim.hosts.forEach(other -> sim.net.setNarrow(host, other, true));
+        sim.clock.after(4 * longTime() * SimClock.MS, () -> sim.hosts.forEach(other -> sim.net.setNarrow(host, other, false)));
     }
 
     /**
@@ -417,6 +433,7 @@ final class Faults {
         for (SimHost host : sim.hosts) {
             host.disk().fillUp(Long.MAX_VALUE);
             host.hangDisk(false);
+            host.slowFlushes(0);
             sim.bandwidth.limit(host, 0);
             host.powerOn();
             host.resume();

@@ -65,7 +65,7 @@ final class GroupShape {
                 hash = mix(hash + bits(sim.net.carries(host, other)));
             }
             if (host.running()) {
-                GroupView group = ((RealProtocol) host.peer().protocol()).peer.group();
+                GroupView group = host.peer().group();
                 hash = mix(hash + group.phase().ordinal());
                 hash = mix(hash + (group.view() == null ? 0 : group.view().members().size()));
             }

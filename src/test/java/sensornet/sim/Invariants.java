@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import sensornet.journal.JournalState;
 import sensornet.journal.Recovered;
 import sensornet.journal.StoreOp;
@@ -125,6 +126,7 @@ final class Invariants {
                 sim.happened("entries cut", journal.last() - cut.to());
                 sim.happened("rows cut", Math.max(0, journal.committed() - cut.to()));
             }
+            kept.cuts(host, cut.to());
             journal.cut(cut.to());
             peer.cutTo(journal.last()); // The whole journal is gone if an expiry that was still queued has passed the cut.
         } else if (op instanceof StoreOp.Adopt adopt) {
@@ -132,6 +134,7 @@ final class Invariants {
                 throw new Violation("retention-base", peer + " takes " + adopt.base() + ", which nobody has told");
             }
             sim.reached(RecoveryKind.BASE_ADOPTED);
+            kept.cuts(host, 0);
             journal.adopt(bases.get(adopt.base()), adopt.base().seq());
         } else if (op instanceof StoreOp.ReadKept read) {
             kept.reads(host, read.position());
@@ -162,7 +165,7 @@ final class Invariants {
 
     /** A peer that forgot it after a crash would not count towards the quorum of its own view (attack F4). */
     void isLevel(SimPeer peer) {
-        if (peer.host().promised().history() == History.NONE) {
+        if (peer.host().promised().history() == History.NONE && peer.host().promised().quorum() > 1) {
             throw new Violation("history-on-disk", peer + " tells that it is level, its disk knows " + peer.host().promised());
         }
     }
@@ -231,6 +234,10 @@ final class Invariants {
             shown.set(seq - 1, reading);
         }
         if (!confirmed.contains(row(seq, reading))) {
+            if (isCommittedWithHigherCounter(seq, reading)) {
+                throw new Violation(RepairLimits.OTHER_ORIGIN, peer + " shows row " + seq + " (" + sim.ledger.reading(reading)
+                        + "), which was committed with a higher counter");
+            }
             throw new Violation("G5-safe-delivery", peer + " shows row " + seq + " (" + sim.ledger.reading(reading)
                     + ") in " + view + ", which no leader has committed");
         }
@@ -242,6 +249,14 @@ final class Invariants {
             throw new Violation("G1-one-order", "row " + seq + " of " + view.id() + " was "
                     + sim.ledger.reading(before) + ", " + peer + " shows " + sim.ledger.reading(reading));
         }
+    }
+
+    /** Recognizes a stand-in that followed a gap in its origin's counters, until a repair closed that gap. See {@link RepairLimits}. */
+    private boolean isCommittedWithHigherCounter(int seq, int reading) {
+        Ledger.Reading now = sim.ledger.reading(reading);
+        return sim.ledger.isStandIn(reading) && IntStream.range(0, sim.ledger.size())
+                .filter(other -> confirmed.contains(row(seq, other))).mapToObj(sim.ledger::reading)
+                .anyMatch(was -> was.origin().equals(now.origin()) && was.payload().equals(now.payload()) && was.n() > now.n());
     }
 
     private static long row(int seq, int reading) {
@@ -330,9 +345,6 @@ final class Invariants {
      * number that it sent, which may be old when it arrives: the lowest that was ever sent to that other.
      */
     void joins(SimPeer peer, Member leader, Message.Join join) {
-        if (join.request() == Message.Join.WOULD_FOLLOW) {
-            return;
-        }
         SimPeer there = sim.hostOf(leader.id()).peer();
         leadersDissolve(peer, leader.identity());
         if (sim.plan.quorum() == 1 && there != null && there.identity().equals(leader.identity()) && there.view() != null
@@ -376,7 +388,7 @@ final class Invariants {
     }
 
     /** G12: what a start took from rows was in that journal, and comes back once and in its order. From then on it counts as written. */
-    private void repaired(SimHost host, JournalModel found) {
+    private void repaired(SimHost host, JournalModel found, String invariant) {
         JournalModel known = host.journal();
         int place = found.trimmed();
         for (int seq = found.trimmed() + 1; seq <= found.last(); seq++) {
@@ -385,7 +397,7 @@ final class Invariants {
                 place++;
             } while (place <= known.last() && sim.ledger.whole(known.at(place)) != sim.ledger.whole(reading));
             if (place > known.last()) {
-                throw new Violation("G12-repair", host + " finds " + sim.ledger.reading(reading) + " at " + seq + ", which it had not there");
+                throw new Violation(invariant, host + " finds " + sim.ledger.reading(reading) + " at " + seq + ", which it had not there");
             }
             if (sim.ledger.isStandIn(reading)) {
                 confirmed.add(row(seq, reading));
@@ -398,9 +410,10 @@ final class Invariants {
     /** What a starting peer finds on its disk against what it wrote there. */
     void recovered(SimHost host, JournalModel found, Recovered recovered) {
         JournalModel known = host.journal();
+        boolean mayHaveOldRows = repairs.mayHaveOldRows(host);
         repairs.afterStartup(host, found, recovered.history());
         if (found.hasStandInUnlike(known)) {
-            repaired(host, found);
+            repaired(host, found, mayHaveOldRows && repairs.isEnabled() ? RepairLimits.OLD_ROWS : "G12-repair");
         }
         int common = known.commonWith(found);
         if (common < known.written()) {

@@ -74,11 +74,15 @@ final class Ledger {
             if (isWithoutFurther(taken, payloads[i])) {
                 ids[i] = withoutFurther(ids[i], payloads[i]);
             } else {
-                throw new Violation("G2-G4-counters", where + ": " + all.get(ids[i]) + " was " + all.get(ids[i]).payload
-                        + " and is now " + payloads[i]);
+                String invariant = wasTaken(payloads[i]) ? RepairLimits.OTHER_ORIGIN : "G2-G4-counters";
+                throw new Violation(invariant, where + ": " + all.get(ids[i]) + " was " + taken + " and is now " + payloads[i]);
             }
         }
         return ids;
+    }
+
+    private boolean wasTaken(String payload) {
+        return all.stream().anyMatch(reading -> reading.payload.equals(payload));
     }
 
     /** No two readings have the same payload. */

@@ -33,6 +33,10 @@ record Plan(int peers, int quorum, boolean keepData, boolean fsync, Settings set
     }
 
     static Plan draw(long seed) {
+        return Hardship.draw(seed).map(hardship -> hardship.plan(seed)).orElseGet(() -> ofRandomFaults(seed));
+    }
+
+    private static Plan ofRandomFaults(long seed) {
         Rng profile = new Rng(seed).fork("profile");
         Rng apart = new Rng(seed).fork("apart");
         return trimming(seed, profile.chance(0.2) ? leadersInTurn(seed, profile) : apart.chance(0.05) ? fallingApart(seed, apart)
@@ -188,6 +192,12 @@ record Plan(int peers, int quorum, boolean keepData, boolean fsync, Settings set
         }
         if (new Rng(seed).fork("site").chance(0.1)) {
             faults.put(Fault.EVERYBODY_CRASHES, 1);
+        }
+        if (new Rng(seed).fork("flushes").chance(0.05)) {
+            faults.put(Fault.SLOW_FLUSHES, 5);
+        }
+        if (new Rng(seed).fork("packets").chance(0.05)) {
+            faults.put(Fault.NARROW_PATH, 5);
         }
         Rng moves = new Rng(seed).fork("moves");
         if (moves.chance(0.15)) {

@@ -111,6 +111,11 @@ class RealProtocol implements ProtocolUnderTest {
     }
 
     @Override
+    public void onFlushed() {
+        peer.onFlushed();
+    }
+
+    @Override
     public void onCut(CutResult result) {
         peer.onCut(result);
     }

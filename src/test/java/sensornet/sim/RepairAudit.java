@@ -85,6 +85,11 @@ final class RepairAudit {
         withUnflushedCut.add(host);
     }
 
+    /** Returns whether a power failure may have undone a truncation of the host's CSV files. */
+    boolean mayHaveOldRows(SimHost host) {
+        return host.mayHaveLostTail() && withUnflushedCut.contains(host);
+    }
+
     void synchronizedAgain(SimHost host) {
         unverified.remove(host);
     }
@@ -154,8 +159,8 @@ final class RepairAudit {
         boolean mayRestore = looksLikeCorruption || since.saw(files -> !files.hasHistory());
         require(mayRestore || !found.hasStandInUnlike(host.journal()), "G12-no-needless-repair",
                 host + " restores the rows after " + common + " under a stand-in origin, although nothing was damaged");
-        boolean mayHaveOldRows = host.mayHaveLostTail() && withUnflushedCut.contains(host);
-        boolean mayReport = looksLikeCorruption || mayHaveOldRows || since.saw(StartupFiles::hasCsvFileOfZeros) || !since.damage.isEmpty();
+        boolean mayReport = looksLikeCorruption || mayHaveOldRows(host) || since.saw(StartupFiles::hasCsvFileOfZeros)
+                || !since.damage.isEmpty();
         require(mayReport || host.disk().findings() == since.findingsBefore, "G12-no-needless-finding",
                 host + " reports damage, although nothing was damaged");
     }

@@ -19,6 +19,8 @@ final class RepairLimits {
     static final String BASE_COUNTERS = "retention-base-counters";
     /** The invariant that a repaired journal stays repaired. */
     static final String HOLE_RETURNS = "G12-stays-repaired";
+    /** The invariant that a repair restores rows in their order, if the CSV files may have rows from before a merge. */
+    static final String OLD_ROWS = "G12-order-after-merge";
 
     private final Simulation sim;
     /** Whether a damaged line may have held a reading whose origin no earlier line of its sensor shows. */
@@ -58,7 +60,8 @@ final class RepairLimits {
     }
 
     boolean explain(Violation violation) {
-        return isGuessedOrigin(violation) || isCorruptRow(violation) || isUndoneTruncation(violation);
+        return isGuessedOrigin(violation) || isCorruptRow(violation) || isUndoneTruncation(violation)
+                || violation.invariant().equals(OLD_ROWS);
     }
 
     /** A startup was killed before it had flushed the journal's truncation, and a power failure has undone that truncation. */
@@ -69,17 +72,7 @@ final class RepairLimits {
 
     /** A repair that the running hash confirms has the right readings, but may have given them the wrong origins. */
     private boolean isGuessedOrigin(Violation violation) {
-        boolean isAboutOrigins = Set.of("G2-G4-counters", OTHER_ORIGIN, BASE_COUNTERS).contains(violation.invariant());
-        boolean comparesJournals = Set.of("liveness", "F13-repaired-in-the-view").contains(violation.invariant());
-        return mayGuessOrigin && (isAboutOrigins || (comparesJournals && sim.hosts.stream().anyMatch(this::firstDiffersInAnOrigin)));
-    }
-
-    /** Returns whether the first difference from the first host's journal is the same reading under another origin. */
-    private boolean firstDiffersInAnOrigin(SimHost host) {
-        JournalModel first = sim.hosts.get(0).journal();
-        int seq = host.journal().commonWith(first) + 1;
-        return seq <= Math.min(first.last(), host.journal().last())
-                && sim.ledger.whole(first.at(seq)) == sim.ledger.whole(host.journal().at(seq));
+        return mayGuessOrigin && Set.of(OTHER_ORIGIN, BASE_COUNTERS).contains(violation.invariant());
     }
 
     /** A startup has restored an unverified row from a CSV file with a flipped bit. */

@@ -331,7 +331,7 @@ final class ScenarioGroup {
     }
 
     GroupView state(String which) {
-        return ((RealProtocol) peer(which).protocol()).peer.group();
+        return peer(which).group();
     }
 
     /** The view in force at that peer, or null. */

@@ -3,6 +3,7 @@ package sensornet.sim;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -63,10 +64,16 @@ class ScenarioLogbookDamageTest {
             group.awaitView("A", "B", "C");
         }
         for (String host : two) {
-            group.await(host + " has all events", () -> group.sim.logbooks.of(group.host(host)).forced.cardinality() == 81);
+            group.await(host + " has all events", () -> hasFirstEvents(host, 81));
         }
         group.converge();
         group.sim.logbooks.finish();
+    }
+
+    /** More may follow, because a host can remove a revived value again before the lost event returns. */
+    private boolean hasFirstEvents(String host, int count) {
+        BitSet stored = group.sim.logbooks.of(group.host(host)).forced;
+        return stored.cardinality() >= count && stored.cardinality() == stored.length();
     }
 
     /** A host sends its first event in place of each lost one, and its partner never sends back what it has just received. */

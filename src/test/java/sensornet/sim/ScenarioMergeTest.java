@@ -102,7 +102,7 @@ class ScenarioMergeTest {
     void f22LosersWhoseWinnerDiesBecomeOneGroupAgain() {
         ScenarioGroup group = ScenarioGroup.inDefaultMode("W", "A", "B", "C").besideALongerHistory("W", "A", "B", "C");
         List<Held> pieces = List.of("A", "B", "C").stream()
-                .map(each -> group.hold(flow(Message.FetchedEntries.class, "W", each))).toList();
+                .map(each -> group.holdAfterOne(flow(Message.FetchedMark.class, "W", each))).toList();
         group.heal();
         group.await("all three are between two groups", () -> pieces.stream().allMatch(Held::any));
         group.check("none has a view", List.of("A", "B", "C").stream().allMatch(p -> group.state(p).view() == null));

@@ -55,6 +55,9 @@ interface SimDisk {
 
     void restore(Map<String, byte[]> backup);
 
+    /** How often a file or the directory has been forced. */
+    long flushes();
+
     /** How often the stores on this disk have reported damage. */
     int findings();
 

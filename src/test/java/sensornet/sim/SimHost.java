@@ -35,6 +35,7 @@ final class SimHost {
     private boolean powered = true;
     private boolean paused;
     private boolean diskHangs;
+    private long flushMs;
     private boolean history;
     private int quorum;
     private final Map<Identity, Integer> lossesAtStart = new HashMap<>();
@@ -93,6 +94,15 @@ final class SimHost {
 
     boolean diskHangs() {
         return diskHangs;
+    }
+
+    /** How long each flush takes, in addition to the plan's delay for a batch. */
+    long flushMs() {
+        return flushMs;
+    }
+
+    void slowFlushes(long ms) {
+        flushMs = ms;
     }
 
     SimDisk disk() {

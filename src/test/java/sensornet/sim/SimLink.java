@@ -18,12 +18,20 @@ final class SimLink {
     private static final long FIRST_RETRY = 200 * SimClock.MS;
     private static final long LAST_RETRY = 120 * SimClock.SECOND;
     private static final long STUCK = 3 * SimClock.SECOND;
+    /** A larger packet never passes a narrow path, and holds up all that follows it on its connection. */
+    private static final int MTU = 1_400;
     /** As {@code Backlog.FIRST_MESSAGES}: until the other end has answered once. */
     private static final int FIRST_MESSAGES = 64;
 
     enum State { DIALLING, UP, BREAKING, GONE }
 
-    private record Packet(byte[] line, long arrival) {
+    /** Lines that are sent at the same instant. They share their first packet. */
+    private static final class Write {
+        long at;
+        long bytes;
+    }
+
+    private record Packet(byte[] line, Write write, long arrival) {
     }
 
     private final SimNet net;
@@ -37,6 +45,7 @@ final class SimLink {
     private final Deque<Packet> underWay = new ArrayDeque<>();
     private State state = State.DIALLING;
     private long lastArrival;
+    private Write write = new Write();
     private boolean wasUp;
     private boolean missed;
     private boolean stalled;
@@ -99,7 +108,12 @@ final class SimLink {
     private void put(byte[] line) {
         long sent = sim.bandwidth.through(from.host(), toHost, line.length);
         lastArrival = Math.max(lastArrival, sent + sim.plan.messageDelay(sim.netRng, sim.calm()));
-        underWay.add(new Packet(line, lastArrival));
+        if (write.at != sim.clock.now()) {
+            write = new Write();
+            write.at = sim.clock.now();
+        }
+        write.bytes += line.length;
+        underWay.add(new Packet(line, write, lastArrival));
         schedulePump();
     }
 
@@ -117,7 +131,7 @@ final class SimLink {
                 underWay.clear();
                 return;
             }
-            if (!net.carries(from.host(), toHost)) {
+            if (!net.carries(from.host(), toHost) || underWay.peek().write.bytes > MTU && net.isNarrow(from.host(), toHost)) {
                 stall();
                 return;
             }
@@ -190,7 +204,7 @@ final class SimLink {
         lastArrival = sim.clock.now();
         for (Packet p : again) {
             lastArrival = Math.max(lastArrival, sim.clock.now() + sim.plan.messageDelay(sim.netRng, sim.calm()));
-            underWay.add(new Packet(p.line, lastArrival));
+            underWay.add(new Packet(p.line, p.write, lastArrival));
         }
         schedulePump();
     }

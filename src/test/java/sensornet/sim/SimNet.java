@@ -33,12 +33,15 @@ final class SimNet {
     private final boolean[][] udpCut;
     /** New connections that do not come to stand, as behind a half-opened firewall; those that stand go on. */
     private final boolean[][] dialCut;
+    /** Paths that drop large packets, as a VPN with a wrong MTU does. */
+    private final boolean[][] narrow;
 
     SimNet(Simulation sim, int hosts) {
         this.sim = sim;
         this.tcpCut = new boolean[hosts][hosts];
         this.udpCut = new boolean[hosts][hosts];
         this.dialCut = new boolean[hosts][hosts];
+        this.narrow = new boolean[hosts][hosts];
     }
 
     // ---- what the peers do
@@ -210,6 +213,16 @@ final class SimNet {
         }
     }
 
+    /** Nothing passes between the two sides. */
+    void separate(List<SimHost> one, List<SimHost> other) {
+        for (SimHost a : one) {
+            for (SimHost b : other) {
+                cut(a, b, true, true, true);
+                cut(b, a, true, true, true);
+            }
+        }
+    }
+
     /** Keeps new connections from one to the other from coming to stand, or lets them again. */
     void cutDials(SimHost from, SimHost to, boolean cut) {
         if (from != to) {
@@ -217,9 +230,19 @@ final class SimNet {
         }
     }
 
+    /** Makes one direction drop large packets, or carry them again. */
+    void setNarrow(SimHost from, SimHost to, boolean isNarrow) {
+        narrow[from.index()][to.index()] = isNarrow;
+    }
+
+    boolean isNarrow(SimHost from, SimHost to) {
+        return narrow[from.index()][to.index()];
+    }
+
     void healAll() {
         for (int i = 0; i < tcpCut.length; i++) {
             java.util.Arrays.fill(dialCut[i], false);
+            java.util.Arrays.fill(narrow[i], false);
             java.util.Arrays.fill(tcpCut[i], false);
             java.util.Arrays.fill(udpCut[i], false);
         }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import sensornet.group.Effects;
+import sensornet.group.GroupView;
 import sensornet.journal.Recovered;
 import sensornet.journal.StoreEvents;
 import sensornet.journal.StoreOp;
@@ -142,6 +143,16 @@ final class SimPeer implements Effects {
         return protocol;
     }
 
+    /** Only for a peer that runs the product's protocol. */
+    GroupView group() {
+        return ((RealProtocol) protocol).peer.group();
+    }
+
+    /** Only for a peer that runs the product's protocol. */
+    List<String> avoidedLeaders() {
+        return ((RealProtocol) protocol).peer.avoidedLeaders();
+    }
+
     SimHost host() {
         return host;
     }
@@ -217,7 +228,7 @@ final class SimPeer implements Effects {
     public void send(Member to, Message message) {
         if (!muted && !dead) {
             sim.invariants.tags.sends(this);
-            if (message instanceof Message.Join join) {
+            if (message instanceof Message.Join join && protocol.view() == null) { // With a view, it only asks for a sample.
                 sim.invariants.joins(this, to, join);
             } else if (message instanceof Message.AddedToNetwork m) {
                 sim.invariants.offers(this, to, m.offer());
@@ -325,23 +336,23 @@ final class SimPeer implements Effects {
 
             @Override
             public void onCut(CutResult result) {
-                call(() -> protocol.onCut(result));
+                store.tell(() -> protocol.onCut(result));
             }
 
             @Override
             public void onRead(ReadResult result) {
-                call(() -> protocol.onRead(result));
+                store.tell(() -> protocol.onRead(result));
             }
 
             @Override
             public void onAged(long upTo) {
-                call(() -> protocol.onAged(upTo));
+                store.tell(() -> protocol.onAged(upTo));
             }
 
             @Override
             public void onTrimmed(long upTo) {
                 sim.invariants.trimmed(SimPeer.this, upTo);
-                call(() -> protocol.onTrimmed(upTo));
+                store.tell(() -> protocol.onTrimmed(upTo));
             }
 
             @Override
@@ -349,12 +360,12 @@ final class SimPeer implements Effects {
                 if (base != null) {
                     sim.invariants.baseIsTold(SimPeer.this, base);
                 }
-                call(() -> protocol.onBase(tag, base));
+                store.tell(() -> protocol.onBase(tag, base));
             }
 
             @Override
             public void onKept(KeptResult result) {
-                call(() -> protocol.onKept(result));
+                store.tell(() -> protocol.onKept(result));
             }
 
             @Override

@@ -18,6 +18,11 @@ final class SimStore {
     private final SimDisk.OpenStore store;
     private final long executedBefore;
     private final Deque<Queued> queue = new ArrayDeque<>();
+    /** What the store has answered in a batch whose slow flushes have not ended yet. */
+    private final Deque<Runnable> untold = new ArrayDeque<>();
+    private boolean isFlushing;
+    /** The time of the disk's flushes up to this one has passed. */
+    private long awaitedFlushes;
     private boolean busy;
     private boolean failed;
     private int keptReads;
@@ -40,7 +45,13 @@ final class SimStore {
 
     /** Also called when a hanging disk comes back. */
     void schedule() {
-        if (!busy && !failed && !queue.isEmpty() && !peer.host().diskHangs()) {
+        if (busy || failed || peer.host().diskHangs()) {
+            return;
+        }
+        if (isFlushing) {
+            busy = true;
+            sim.clock.after(peer.host().flushMs() * SimClock.MS, () -> peer.host().whenAwake(peer, this::endFlush));
+        } else if (!queue.isEmpty()) {
             busy = true;
             sim.clock.after(sim.plan.diskDelay(sim.diskRng, sim.calm()), () -> peer.host().whenAwake(peer, this::work));
         }
@@ -53,7 +64,7 @@ final class SimStore {
 
     /** Whether nothing waits, but for retention, which never rests. */
     boolean idle() {
-        return queue.stream().allMatch(q -> q.op instanceof StoreOp.Age || q.op instanceof StoreOp.Trim) || failed;
+        return !isFlushing && queue.stream().allMatch(q -> q.op instanceof StoreOp.Age || q.op instanceof StoreOp.Trim) || failed;
     }
 
     private void work() {
@@ -61,7 +72,9 @@ final class SimStore {
         if (failed || peer.host().diskHangs()) {
             return;
         }
-        int batch = 1 + sim.diskRng.below(queue.size());
+        isFlushing = peer.host().flushMs() > 0;
+        awaitedFlushes = peer.host().disk().flushes(); // Sealing takes no time, since it is far more frequent than in the product.
+        int batch = isFlushing ? queue.size() : 1 + sim.diskRng.below(queue.size());
         try {
             deliverAhead(batch);
             for (int i = 0; i < batch && peer.alive() && !queue.isEmpty(); i++) {
@@ -74,6 +87,36 @@ final class SimStore {
         } catch (IOException e) {
             fail(e);
             return;
+        }
+        awaitFlushes();
+    }
+
+    /** Passes an answer of the store on to the protocol. A slow disk carries out its batch at once, and answers after the flushes. */
+    void tell(Runnable answer) {
+        if (isFlushing) {
+            untold.add(answer);
+        } else {
+            peer.call(answer);
+        }
+    }
+
+    private void endFlush() {
+        busy = false;
+        if (!peer.host().diskHangs()) {
+            awaitedFlushes++;
+            peer.call(() -> peer.protocol().onFlushed());
+            awaitFlushes();
+        }
+    }
+
+    private void awaitFlushes() {
+        if (isFlushing && awaitedFlushes < peer.host().disk().flushes()) {
+            schedule();
+            return;
+        }
+        isFlushing = false;
+        while (!untold.isEmpty()) {
+            peer.call(untold.poll());
         }
         long done = store.executed() - executedBefore;
         peer.call(() -> peer.protocol().onStored(done));

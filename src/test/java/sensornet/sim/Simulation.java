@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import sensornet.store.MemoryDisk;
 
 /** One run of one seed, or the stage for a named scenario. */
@@ -92,16 +93,17 @@ final class Simulation {
     void run() {
         Steering steering = new Steering(this);
         hooks = steering;
-        for (SimHost host : hosts) {
-            long delay = plan.startTogether() ? rng.between(0, 20 * SimClock.MS)
-                    : rng.between(0, plan.faultTime() / 2);
-            clock.after(delay, host::start);
+        Optional<Hardship> hardship = Hardship.of(plan);
+        if (hardship.isEmpty()) {
+            startHosts();
         }
         readers.begin();
         if (withLogbook) {
             logbooks.begin();
         }
-        if (partial == null) {
+        if (hardship.isPresent()) {
+            hardship.get().live(this, rng.fork("hardship"));
+        } else if (partial == null) {
             faults.begin();
             carousel.begin();
             clock.runUntil(plan.faultTime() + carousel.extraTime());
@@ -118,6 +120,18 @@ final class Simulation {
         if (withLogbook) {
             logbooks.finish();
         }
+    }
+
+    void startHosts() {
+        for (SimHost host : hosts) {
+            long delay = plan.startTogether() ? rng.between(0, 20 * SimClock.MS)
+                    : rng.between(0, plan.faultTime() / 2);
+            clock.after(delay, host::start);
+        }
+    }
+
+    void runFor(long ms) {
+        clock.runUntil(clock.now() + ms * SimClock.MS);
     }
 
     SimHost hostOf(String peerId) {

@@ -37,6 +37,11 @@ final class StoreOnDisk implements SimDisk {
     }
 
     @Override
+    public long flushes() {
+        return disk.flushes();
+    }
+
+    @Override
     public int findings() {
         return findings;
     }

@@ -101,6 +101,7 @@ public class MemoryDisk implements Disk {
     private boolean failReads;
     private boolean failWrites;
     private long changes;
+    private long flushes;
     private int openFiles;
     private int mostOpenFiles;
     private final WindowsSteps steps = new WindowsSteps();
@@ -245,6 +246,11 @@ public class MemoryDisk implements Disk {
 
     // ---- Disk
 
+    /** How often a file or the directory has been forced. */
+    public long flushes() {
+        return flushes;
+    }
+
     private void change() throws IOException {
         changes++;
         if (changesLeft-- <= 0) {
@@ -345,6 +351,7 @@ public class MemoryDisk implements Disk {
     @Override
     public void forceDirectory() throws IOException {
         change();
+        flushes++;
         undo.clear();
     }
 
@@ -476,6 +483,7 @@ public class MemoryDisk implements Disk {
         public void force() throws IOException {
             check();
             change();
+            flushes++;
             node.force();
         }
 

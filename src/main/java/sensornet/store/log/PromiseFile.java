@@ -3,6 +3,7 @@ package sensornet.store.log;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.journal.StoreOp;
 import sensornet.model.History;
 import sensornet.model.ViewId;
 import sensornet.store.Disk;
@@ -44,11 +45,31 @@ public final class PromiseFile {
         }
     }
 
-    public void write(ViewId id, History theHistory, int theQuorum, boolean force) throws IOException {
+    /**
+     * Writes the file with as few flushes as are safe, because each view change waits for them. Without a quorum nothing relies on the
+     * promise itself, so the directory is not flushed, and a power failure may bring back the promise before.
+     */
+    public void update(StoreOp.Promised next, boolean fsync) throws IOException {
+        boolean changesOnlyPromise = next.history() == history && next.quorum() == quorum;
+        boolean mustLast = next.quorum() > 1 || !changesOnlyPromise;
+        write(next.promised(), next.history(), next.quorum(), fsync, fsync && mustLast);
+    }
+
+    public void write(ViewId id, History theHistory, int theQuorum) throws IOException {
+        write(id, theHistory, theQuorum, true, true);
+    }
+
+    private void write(ViewId id, History theHistory, int theQuorum, boolean forceContent, boolean forceName) throws IOException {
         try (SideFile file = new SideFile(disk, NAME)) {
             JournalLine.format(file.buffer(), JournalLine.THREE_QUANTITIES);
             JournalLine.promise(file.buffer(), id, theHistory, theQuorum);
-            file.finish(force);
+            if (forceContent) {
+                file.force();
+            }
+            file.finish(false);
+        }
+        if (forceName) {
+            disk.forceDirectory();
         }
         promised = id;
         history = theHistory;

@@ -87,19 +87,28 @@ final class LogbookLines {
 
     /**
      * Classifies a last line that has no line feed. It is {@code DAMAGED} if it may once have been complete: only its line feed is wrong,
-     * it ends in blank bytes that start at a sector boundary, or it has bytes that no write leaves. Otherwise it is {@code TORN}.
+     * it has blank bytes that start at a sector boundary, or it has bytes that no write leaves. Otherwise it is {@code TORN}.
      */
     private void checkUnfinished() {
         int blank = to;
-        while (blank > from && (buffer[blank - 1] == 0 || buffer[blank - 1] == ERASED)) {
+        while (blank > from && isBlank(blank - 1)) {
             blank--;
         }
         check();
         boolean hasWrongLineFeed = type != Type.DAMAGED && buffer[to - 1] != 0;
-        boolean hasBlankSector = blank < to && (base + blank) % SECTOR == 0;
+        // An interrupted write may follow the blank sector, because a running peer appends without reading the file.
+        boolean hasBlankSector = IntStream.range(from, to).anyMatch(this::beginsBlankSector);
         // Lines are printable ASCII, and the bytes from 0x80 on are negative.
         boolean hasGarbage = IntStream.range(from, blank).anyMatch(at -> buffer[at] != 0 && buffer[at] < ' ');
         type = hasWrongLineFeed || hasBlankSector || hasGarbage ? Type.DAMAGED : Type.TORN;
+    }
+
+    private boolean beginsBlankSector(int at) {
+        return (base + at) % SECTOR == 0 && isBlank(at) && (at == from || !isBlank(at - 1));
+    }
+
+    private boolean isBlank(int at) {
+        return buffer[at] == 0 || buffer[at] == ERASED;
     }
 
     private boolean fill() throws IOException {

@@ -18,13 +18,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import sensornet.Needs;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
 import sensornet.process.Await;
-import sensornet.process.Commands;
 import sensornet.process.Jar;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
@@ -84,22 +82,6 @@ class WornCardIT {
         }
     }
 
-    private PeerProcess startOnCard(String id, List<String> options, String... environment) throws IOException {
-        Needs.linux("LD_PRELOAD");
-        Path source = peers.dir().resolve("worn-card.c");
-        Path library = peers.dir().resolve("worn-card.so");
-        try (InputStream text = WornCardIT.class.getResourceAsStream("/card/worn-card.c")) {
-            Files.write(source, text.readAllBytes());
-        }
-        Commands.assumeWorks("cc", "--version");
-        Commands.run("cc", "-O2", "-shared", "-fPIC", "-o", library.toString(), source.toString());
-        List<String> env = Stream.concat(Stream.of("env", "LD_PRELOAD=" + library, "CARD=" + file(id, "")), Stream.of(environment))
-                .toList();
-        Stream<String> own = Stream.of("--sensor", "stdin", "--keep-data", "--broadcast-port", "" + peers.broadcastPort());
-        return peers.startAt(peers.dir().resolve("data"), id, new PeerProcess.Launch(env, PeerProcess.Launch.PLAIN.jvm()),
-                Stream.concat(options.stream(), own).toList());
-    }
-
     @Test
     void noRowIsLostWhenTwoHostsHaveDamageInDifferentOlderJournalFiles() throws IOException {
         List<PeerProcess> both = List.of(peers.start("a", "--keep-data"), peers.start("b", "--keep-data"));
@@ -125,7 +107,8 @@ class WornCardIT {
         again.get(0).terminate();
         assertEquals(0, again.get(0).exitCode());
 
-        PeerProcess last = startOnCard("a", Peers.QUICK, "BAD_INODE=" + Files.getAttribute(sealed("a").get(1), "unix:ino"), "BAD_AT=8192");
+        PeerProcess last = WornCard.start(peers, "a", Peers.QUICK, "BAD_INODE=" + Files.getAttribute(sealed("a").get(1), "unix:ino"),
+                "BAD_AT=8192");
         last.awaitLogged("is repaired from the CSV files");
         Peers.awaitOneGroup(List.of(last, peers.start("c", "--keep-data")), PATIENCE);
         for (String host : List.of("a", "b", "c")) {
@@ -192,7 +175,7 @@ class WornCardIT {
     @Test
     void slowDiskOnTheLeaderIsReportedAsAFindingAndDoesNotChangeGroupMembership() throws IOException {
         Path slow = peers.dir().resolve("slow");
-        PeerProcess leader = startOnCard("b", List.of(), "SLOW_WHILE=" + slow, "SLOW_MS=3000");
+        PeerProcess leader = WornCard.start(peers, "b", List.of(), "SLOW_WHILE=" + slow, "SLOW_MS=3000");
         Peers.awaitOneGroup(List.of(leader));
         PeerProcess member = peers.startPlain("a", List.of("--sensor", "mock", "--sensor-interval", "1s"));
         Peers.awaitOneGroup(List.of(leader, member));

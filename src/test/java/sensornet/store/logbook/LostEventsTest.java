@@ -113,6 +113,18 @@ class LostEventsTest {
         assertTrue(reportsLoss(filled(whole.length / SECTOR * SECTOR, whole.length, value), List.of()));
     }
 
+    /** The running peer has not noticed the bad sector, and the power fails while it appends the next event. */
+    @Test
+    void blankLastSectorFollowedByAnInterruptedWriteIsALoss() throws IOException {
+        int confirmed = startOf(EVENTS);
+        for (int sector : List.of(0, (confirmed - 1) / SECTOR * SECTOR)) {
+            for (int end = confirmed + 1; end < whole.length; end++) {
+                byte[] damaged = Arrays.copyOf(filled(sector, confirmed, 0), end);
+                assertTrue(reportsLoss(damaged, List.of()), "blank from " + sector + ", truncated at " + end);
+            }
+        }
+    }
+
     @Test
     void writeThatAPowerFailureInterruptedIsNoLoss() throws IOException {
         for (int at = startOf(EVENTS); at < whole.length - 1; at++) {
