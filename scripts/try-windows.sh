@@ -118,18 +118,18 @@ step_group() {
     sed -i s/Cellar/Cellas/ data/a/logbook
     for name in c b a; do
         touch data/$name/clock-is-right # the newest reading is years old, which would put the clock in doubt
-        start $name --keep-for 15m --archive archive-$name
+        start $name --keep-for 15min --archive archive-$name
     done
     await "a has repaired its logbook" grep -q Cellar data/a/logbook
     await "everything has expired into the archives" have_archived_all a b c
     kill_peers a
     echo "DATA|freezer-1|$old|-20|||co2_ppm=400" >readings # with a new column, the month's file is replaced
     fed=$((fed + 1))
-    start a --keep-for 15m --archive archive-a
+    start a --keep-for 15min --archive archive-a
     await "the same month is archived again" have_archived_all a b c
     feed 1000 "$(date -u +%FT%TZ)"
-    start d --keep-for 15m
-    start e --keep-for 15m
+    start d --keep-for 15min
+    start e --keep-for 15min
     verify a b c d e
     kill_peers a b c d e
     ! grep -a ' ERROR ' logs/*.txt || fail "a peer has logged an error"

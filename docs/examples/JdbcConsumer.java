@@ -34,7 +34,7 @@ class JdbcConsumer {
         JdbcConsumer database = new JdbcConsumer(args[0]);
         database.createTables();
         List<String> options = new ArrayList<>(List.of(args).subList(1, args.length));
-        options.add("--keep-data"); // Otherwise each startup copies the whole history from another member.
+        options.add("--keep-data"); // The group then raises an alarm while this program is not running.
         try (EmbeddedPeer peer = EmbeddedPeer.start(options.toArray(String[]::new))) {
             Runtime.getRuntime().addShutdownHook(new Thread(peer::close));
             peer.onView(view -> System.out.println("Members: " + view.members()));

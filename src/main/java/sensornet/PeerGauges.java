@@ -43,6 +43,7 @@ record PeerGauges(StoreThread store, Whereabouts whereabouts, Supplier<PeerSenso
         all.put("values_without_column", warnings.store().valuesWithoutColumn());
         PeerSensors started = sensors.get();
         all.put("sensor_input_not_recorded", started == null ? 0 : started.omitted() + listeners.omitted());
+        all.put("stdin_already_recorded", warnings.services().repeats().skipped());
         all.putAll(warnings.services().limit().counters());
         return all;
     }

@@ -3,6 +3,7 @@ package sensornet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -33,6 +34,7 @@ import sensornet.query.SensorTable;
 import sensornet.report.ReportSource;
 import sensornet.sensor.limit.CaughtUp;
 import sensornet.sensor.limit.SensorLimit;
+import sensornet.sensor.source.RepeatFilter;
 import sensornet.shared.Declaration;
 import sensornet.shared.SharingReport;
 import sensornet.shared.threads.PeerSharing;
@@ -40,6 +42,7 @@ import sensornet.status.DiskSpace;
 import sensornet.status.ReadingLines;
 import sensornet.store.DataDirectory;
 import sensornet.store.StoreThread;
+import sensornet.submit.RepeatedFeed;
 import sensornet.summary.Summaries;
 
 /** Assembles the services built on the replicated log and the logbook: history queries, current values, names, alarms and imports. */
@@ -60,6 +63,7 @@ final class PeerServices implements AutoCloseable {
     private final PeerSharing sharing;
     private final PeerHealth health;
     private final SensorTable currentValues;
+    private final RepeatFilter repeats;
     private final ReadingLines shownRows;
 
     /**
@@ -72,13 +76,18 @@ final class PeerServices implements AutoCloseable {
         this.logbook = logbook;
         group = protocol.group();
         space = new DiskSpace(config.peerDir(), this::heldForForecast, config.storage().keepFor());
-        OwnHost host = new OwnHost(config.storage().keepData(), () -> space.room() == null ? null : space.room().warning());
+        OwnHost host = new OwnHost(config.continuesData(), config.isPermanent(),
+                () -> space.room() == null ? null : space.room().warning());
         delivered = store::deliveredUpTo;
         UndoneRows undone = new UndoneRows(logbook, config.peerDir(), JournalViews.of(group, group.journal()));
         logbook.addListener(undone);
         history = new SensorHistory(config.peerDir(), undone::of);
         feed = new RecordFeed(config.peerDir(), JournalViews.of(group, group.journal()), delivered, new CsvReadings(history));
         store.onDelivered(feed::wake);
+        boolean hasHistory = group.journal().last() > 0 || !protocol.isInJournal(0);
+        CaughtUp settled = new CaughtUp(() -> endOfLastRun(protocol), delivered);
+        repeats = !hasHistory ? RepeatFilter.NONE
+                : new RepeatedFeed(feed.past(), group.journal().last(), settled, delivered, Clock.systemUTC());
         limit = new SensorLimit(config.peerDir(), config.sensing().maxSensors(), caughtUp());
         // The catalog must subscribe to the logbook before the alarms do, because their listener queries the catalog.
         catalog = LiveCatalog.following(logbook, limit::stopRecording, this::stints);
@@ -94,7 +103,7 @@ final class PeerServices implements AutoCloseable {
         feed.add(alarms.follower());
         shownRows = new ReadingLines(feed, group.journal().last(), config.log().showsReadings());
         group.setRetired(id -> AlarmRecords.isRetired(logbook, id));
-        if (config.storage().keepData() && !Interfaces.isThisMachineOnly(config.network().bind())) {
+        if (config.continuesData() && !Interfaces.isThisMachineOnly(config.network().bind())) {
             KnownHosts known = new KnownHosts(config.peerDir().resolve(DataDirectory.KNOWN_HOSTS), group, logbook);
             known.update();
             logbook.addListener(known);
@@ -113,6 +122,13 @@ final class PeerServices implements AutoCloseable {
     private long endOfLog() {
         synchronized (group) {
             return group.active() ? group.journal().last() : CaughtUp.NO_GROUP;
+        }
+    }
+
+    /** Returns the end of the log once it has the readings that the last run has saved. */
+    private long endOfLastRun(PeerProtocol protocol) {
+        synchronized (group) {
+            return protocol.isInJournal(0) ? endOfLog() : CaughtUp.NO_GROUP;
         }
     }
 
@@ -169,6 +185,10 @@ final class PeerServices implements AutoCloseable {
     /** Returns the limit on the number of sensors. Every reading that this peer submits passes through it. */
     SensorLimit limit() {
         return limit;
+    }
+
+    RepeatFilter repeats() {
+        return repeats;
     }
 
     /** Returns whether any probe of the id's sensor has readings. */

@@ -75,7 +75,7 @@ final class AlarmBook {
     final LogbookTable<Long> snoozes = new LogbookTable<>(SNOOZE, e -> Optional.of(Alarm.longField(e, "length")));
     /** The alarms that were not raised because their sensor was in a maintenance window ({@link Defrost}). */
     final LogbookTable<Alarm> held = new LogbookTable<>(HELD, Alarm::of);
-    /** The hosts that run with {@code --keep-data}, and are therefore expected to stay in the group. */
+    /** The hosts that are expected to stay in the group: those with {@code --keep-data}, or with kept data and a channel. */
     final LogbookTable<String> permanent = hosts(PERMANENT);
     /** The absent hosts, each with the milliseconds for which it had already been gone when its entry was written. */
     final LogbookTable<Long> gone = new LogbookTable<>(GONE, e -> Optional.of(Alarm.longField(e, "lasted")));

@@ -6,28 +6,30 @@ import java.util.Map;
 import java.util.function.Supplier;
 import sensornet.logbook.Edit;
 
-/** Writes into the logbook what only this host knows: whether it runs with {@code --keep-data}, and whether its disk is filling up. */
+/** Writes into the logbook what only this host knows: whether the group should expect it to stay, and whether its disk is filling up. */
 public final class OwnHost {
     private static final long CHECK_INTERVAL_MS = 15_000;
     /** How long a peer needs after startup to learn how fast its disk fills. Until then, a warning from before the restart is kept. */
     private static final long LEARNING_MS = 5 * Spans.MINUTE;
 
     final boolean keepsData;
+    private final boolean isPermanent;
     private final Supplier<String> diskWarning;
     private long started = Now.LONG_AGO;
     private boolean hasWarned;
 
     /** @param diskWarning supplies the warning text, or null while the disk has enough space; must not block */
-    public OwnHost(boolean keepsData, Supplier<String> diskWarning) {
+    public OwnHost(boolean keepsData, boolean isPermanent, Supplier<String> diskWarning) {
         this.keepsData = keepsData;
+        this.isPermanent = isPermanent;
         this.diskWarning = diskWarning;
     }
 
     List<Edit> edits(String self, AlarmBook book, Now now) {
         started = started == Now.LONG_AGO ? now.steady() : started;
         List<Edit> edits = new ArrayList<>();
-        if (keepsData != book.permanent.has(self)) {
-            edits.add(keepsData ? book.permanent.put(self,
+        if (isPermanent != book.permanent.has(self)) {
+            edits.add(isPermanent ? book.permanent.put(self,
                     Map.of(Edit.SUMMARY, "Host " + self + " keeps its data, and raises an alarm if it goes missing"))
                     : book.permanent.remove(self, "Host " + self + " runs without --keep-data now"));
         }

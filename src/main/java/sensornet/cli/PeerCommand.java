@@ -98,7 +98,8 @@ public final class PeerCommand {
     /** Restarts of such a peer leave no trail of directories, and a failed start leaves none at all. */
     private int runNameless(RawOptions raw, PeerConfig checked) throws UsageException, IOException {
         NewDirectories madeLogs = new NewDirectories(checked.log().directory());
-        try (MadeUpId name = MadeUpId.take(checked.storage().dataDir(), checked.storage().keepData())) {
+        try (MadeUpId name = MadeUpId.take(checked.storage().dataDir(), checked.storage().keepData(), checked.runMark(),
+                checked.namesSensorsAfterItself())) {
             PeerConfig config = ConfigReader.read(raw, name.id());
             int code = run(config);
             if (code != OK || !name.isUsed()) {

@@ -20,6 +20,11 @@ public interface PastReadings {
      */
     List<CommittedReading> recent(String sensor, int most, long now) throws IOException;
 
+    /** Returns a time that none of the sensor's readings exceeds, in milliseconds since 1970. */
+    default long latestTime(String sensor) throws IOException {
+        return Long.MAX_VALUE;
+    }
+
     /** Spends a few milliseconds on work that {@link #recent} may need, such as indexing. Returns true if no such work remains. */
     default boolean prepare(String sensor) throws IOException {
         return true;

@@ -145,6 +145,15 @@ public final class CsvReadings implements PastReadings {
         return kept;
     }
 
+    @Override
+    public long latestTime(String sensor) throws IOException {
+        try {
+            return latestTimeUpTo(sensor, Long.MAX_VALUE);
+        } catch (NoSuchFileException e) {
+            return Long.MIN_VALUE;
+        }
+    }
+
     private long latestTimeUpTo(String sensor, long limit) throws IOException {
         long[] greatest = {Long.MIN_VALUE};
         history.visit(sensor, System.nanoTime() + INDEX_NANOS, new Search.Visitor() {

@@ -9,7 +9,8 @@ import java.nio.file.Path;
  * The file that marks a directory as used with {@code --keep-data}: no start ever clears it. The command line looks for
  * it before logging is set up, so there must be no logger here.
  */
-public final class KeepMark {
+public final class KeepMark implements DirectoryMark {
+    static final KeepMark KEPT = new KeepMark();
     public static final String NAME = "keep-data";
     private static final byte[] TEXT = "Written with --keep-data: a start without it does not clear this directory.\n"
             .getBytes(StandardCharsets.US_ASCII);
@@ -41,8 +42,17 @@ public final class KeepMark {
                 + " directory or choose another --data-dir; nothing was changed");
     }
 
-    /** Call it before the first reading is written. The mark is that the file exists, so a crash cannot leave half of it. */
-    public static void make(Disk disk) throws IOException {
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    /** The mark is that the file exists, so a crash cannot leave half of it. */
+    @Override
+    public void make(Disk disk) throws IOException {
+        if (disk.exists(RunMark.NAME)) {
+            disk.delete(RunMark.NAME); // It would be wrong about the data that follows.
+        }
         if (!disk.exists(NAME)) {
             try (DiskFile file = disk.open(NAME)) {
                 file.append(TEXT, 0, TEXT.length);

@@ -6,9 +6,11 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sensornet.base.file.FileChanges;
 import sensornet.store.file.SideFile;
@@ -41,12 +43,17 @@ public final class MadeUpId implements AutoCloseable {
     }
 
     /**
-     * @param keepData whether this start keeps the data in the directory of that id. Otherwise the directory is cleared,
-     *        so it must not be one whose data was kept
+     * @param keepData whether this start has {@code --keep-data}, and so continues any directory. Otherwise it takes no directory whose
+     *        data is kept, unless it continues that data
+     * @param namesSensors whether a real sensor is named after the peer's id
      */
-    public static MadeUpId take(Path dataDir, boolean keepData) {
+    public static MadeUpId take(Path dataDir, boolean keepData, RunMark run, boolean namesSensors) {
         NewDirectories parents = new NewDirectories(dataDir);
-        for (Path earlier : earlier(dataDir, keepData)) {
+        List<Path> candidates = new ArrayList<>(earlier(dataDir, keepData, run));
+        if (!keepData && namesSensors && candidates.stream().filter(MadeUpId::lasts).count() > 1) {
+            candidates.removeIf(MadeUpId::lasts); // A wrong guess would continue the file of another peer's sensor.
+        }
+        for (Path earlier : candidates) {
             LockFile lock = lock(earlier);
             // Looking at the directory's own lock takes it for a moment: only the start that has this one may do so.
             if (lock != null && !DataDirectory.isLocked(earlier)) {
@@ -58,11 +65,14 @@ public final class MadeUpId implements AutoCloseable {
         return new MadeUpId(directory, true, parents, lock(directory));
     }
 
-    /** The directories of earlier starts. Those with kept data come first if this start keeps data too. */
-    private static List<Path> earlier(Path dataDir, boolean keepData) {
+    /** The directories of earlier starts. Those whose data this start continues come first. */
+    private static List<Path> earlier(Path dataDir, boolean keepData, RunMark run) {
+        Predicate<Path> isContinued = d -> isKept(d) ? keepData : RunMark.in(d).filter(run::mayContinue).isPresent();
         try (Stream<Path> all = Files.list(dataDir)) {
-            return all.filter(d -> isMadeUp(d.toFile().getName()) && Files.exists(d.resolve(NAME)) && (keepData || !isKept(d)))
-                    .sorted(Comparator.comparing((Path d) -> !isKept(d)).thenComparing(Comparator.naturalOrder())).toList();
+            return all.filter(d -> isMadeUp(d.toFile().getName()) && Files.exists(d.resolve(NAME)))
+                    .filter(d -> keepData || isContinued.test(d) || !lasts(d))
+                    .sorted(Comparator.comparing((Path d) -> !isKept(d)).thenComparing(d -> !isContinued.test(d))
+                            .thenComparing(Comparator.naturalOrder())).toList();
         } catch (IOException e) {
             return List.of(); // there is no data directory yet, or the start will report what is wrong with it
         }
@@ -85,6 +95,11 @@ public final class MadeUpId implements AutoCloseable {
 
     private static boolean isKept(Path directory) {
         return Files.exists(directory.resolve(KeepMark.NAME));
+    }
+
+    /** Whether a later start can continue the directory's data. */
+    private static boolean lasts(Path directory) {
+        return isKept(directory) || RunMark.in(directory).filter(run -> !run.isMock()).isPresent();
     }
 
     private static LockFile lock(Path directory) {
@@ -135,11 +150,11 @@ public final class MadeUpId implements AutoCloseable {
     private boolean holdsReadings() throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             List<String> known = List.of(NAME, KeepMark.NAME, DataDirectory.LOCK, DataDirectory.SENSOR_IDS, PromiseFile.NAME, Journal.NAME,
-                    DataDirectory.CHANGE_TOKEN, TrustedClock.FILE, LogbookFile.NAME);
+                    DataDirectory.CHANGE_TOKEN, RunMark.NAME, TrustedClock.FILE, LogbookFile.NAME);
             // Readings that no group took are submitted again only by a start that keeps data. Any other start deletes
             // them.
             return !files.map(f -> f.toFile().getName())
-                    .allMatch(f -> known.contains(f) || !isKept(directory) && SideFile.number(f, KeptFiles.PARKED) > 0)
+                    .allMatch(f -> known.contains(f) || !lasts(directory) && SideFile.number(f, KeptFiles.PARKED) > 0)
                     || Inspection.of(directory).last() > 0;
         }
     }

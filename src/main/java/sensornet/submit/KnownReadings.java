@@ -2,6 +2,7 @@ package sensornet.submit;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,6 +54,22 @@ public final class KnownReadings {
 
     /** Returns one result for each reading, in batch order. */
     public List<Match> match(ReadingBatch batch) throws IOException {
+        return match(batch, Long.MAX_VALUE, new HashMap<>());
+    }
+
+    /** Returns the indexes of the readings that the history has up to that sequence number. A repeat within the batch does not count. */
+    BitSet recordedUpTo(long sequence, ReadingBatch batch) throws IOException {
+        Map<Integer, Integer> firstOf = new HashMap<>();
+        List<Match> matches = match(batch, sequence, firstOf);
+        BitSet recorded = new BitSet();
+        for (int i = 0; i < batch.size(); i++) {
+            recorded.set(i, matches.get(firstOf.getOrDefault(i, i)) == Match.KNOWN);
+        }
+        return recorded;
+    }
+
+    /** @param firstOf receives, for each repeat within the batch, the index of the first such reading */
+    private List<Match> match(ReadingBatch batch, long upTo, Map<Integer, Integer> firstOf) throws IOException {
         Match[] matches = new Match[batch.size()];
         Arrays.fill(matches, Match.NEW);
         int[] order = inOrder(batch);
@@ -60,7 +77,7 @@ public final class KnownReadings {
             while (to < order.length && batch.sensor(order[to]).equals(batch.sensor(order[from]))) {
                 to++;
             }
-            match(batch, Arrays.copyOfRange(order, from, to), matches);
+            match(batch, Arrays.copyOfRange(order, from, to), matches, upTo, firstOf);
         }
         return List.of(matches);
     }
@@ -78,7 +95,7 @@ public final class KnownReadings {
     }
 
     /** @param indexes the batch indexes of one sensor's readings, sorted by time */
-    private void match(ReadingBatch batch, int[] indexes, Match[] matches) throws IOException {
+    private void match(ReadingBatch batch, int[] indexes, Match[] matches, long upTo, Map<Integer, Integer> firstOf) throws IOException {
         long[] times = new long[indexes.length];
         Arrays.setAll(times, i -> batch.millis(indexes[i]));
         // For each time that has several readings, this maps a reading's content to its batch index.
@@ -89,13 +106,14 @@ public final class KnownReadings {
                 Integer earlier = byContent.putIfAbsent(content(batch.reading(indexes[i])), indexes[i]);
                 if (earlier != null) {
                     matches[indexes[i]] = Match.KNOWN;
+                    firstOf.put(indexes[i], earlier);
                 }
             }
         }
         Set<Long> shared = new HashSet<>();
         past.between(batch.sensor(indexes[0]), times[0], times[times.length - 1] + 1, recorded -> {
             long time = recorded.millis();
-            int at = Arrays.binarySearch(times, time);
+            int at = recorded.sequence() <= upTo ? Arrays.binarySearch(times, time) : -1;
             Map<String, Integer> several = at < 0 || sameTime.isEmpty() ? null : sameTime.get(time);
             if (several != null) {
                 shared.add(time);

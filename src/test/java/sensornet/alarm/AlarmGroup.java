@@ -82,7 +82,7 @@ final class AlarmGroup {
     private void boot(String id) {
         long started = time;
         running.put(id, new AlarmMember(logbooks.restart(id, true), lookback(id),
-                new OwnHost(!withoutKeepData.contains(id), () -> diskWarnings.get(id)), channels, hasButtons,
+                new OwnHost(!withoutKeepData.contains(id), !withoutKeepData.contains(id), () -> diskWarnings.get(id)), channels, hasButtons,
                 () -> new Now(time - started, wall(id))));
     }
 

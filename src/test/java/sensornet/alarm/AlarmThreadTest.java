@@ -125,7 +125,7 @@ class AlarmThreadTest {
 
     private static AlarmWatcher watcher(Supplier<Set<String>> channels) {
         return new AlarmWatcher(new MemoryLogbooks(System::currentTimeMillis).restart("a", true),
-                new Lookback(new MemoryReadings(), ImportedRows.NONE, new SensorNames() { }), channels, new OwnHost(true, () -> null),
+                new Lookback(new MemoryReadings(), ImportedRows.NONE, new SensorNames() { }), channels, new OwnHost(true, true, () -> null),
                 ZoneOffset.UTC);
     }
 }

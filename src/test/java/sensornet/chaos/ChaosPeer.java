@@ -57,9 +57,7 @@ final class ChaosPeer {
         List<String> all = new ArrayList<>(command);
         all.addAll(List.of("--peer-id", id(), "--data-dir", dataDir.toString(), "--log-dir", logDir.toString()));
         all.addAll(options);
-        if (keeps) {
-            all.add("--keep-data");
-        }
+        all.add("--keep-data=" + keeps);
         ProcessBuilder builder = new ProcessBuilder(all);
         builder.environment().keySet().removeIf(k -> k.startsWith("PEER_") || k.startsWith("JAVA_")
                 || k.startsWith("JDK_JAVA") || k.equals("_JAVA_OPTIONS"));

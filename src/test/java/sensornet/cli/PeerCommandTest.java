@@ -27,6 +27,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.Needs;
 import sensornet.PeerConfig;
 import sensornet.PeerFailure;
@@ -68,8 +70,8 @@ class PeerCommandTest {
         assertEquals(new Settings("sensors", new GroupOptions(1, "id", 5_000, 20_000, 0), Priority.ID, 5_000, 2_000, List.of()),
                 c.protocol());
         assertEquals(new PeerConfig.Network("127.0.0.1", 0, 9999, null), c.network());
-        assertEquals(new PeerConfig.Sensing(List.of(spec(c.peerId(), "mock")), Duration.ofSeconds(15), 20_000), c.sensing());
-        assertEquals(new PeerConfig.Storage(false, false, null, null, Path.of("data")), c.storage());
+        assertEquals(new PeerConfig.Sensing(List.of(spec(c.peerId(), "mock")), Duration.ofSeconds(15), 20_000, false), c.sensing());
+        assertEquals(new PeerConfig.Storage(PeerConfig.Keeping.IF_REAL, false, null, null, Path.of("data")), c.storage());
         assertEquals(new DashboardSettings(0, null, null, false), c.dashboard());
         assertEquals(NotifySettings.NONE, c.notifySettings());
         assertFalse(c.log().showsElection());
@@ -91,9 +93,9 @@ class PeerCommandTest {
         assertEquals(new Settings("g", new GroupOptions(2, "numeric", 100, 1_000, 400 * 86_400_000L), Priority.NUMERIC, 2_000, 1_500,
                 List.of(new Seed("a", 1), new Seed("::1", 2))), c.protocol());
         assertEquals(new PeerConfig.Network("eth0", 7, 8, "10.1.255.255"), c.network());
-        assertEquals(new PeerConfig.Sensing(List.of(spec("x", "mock"), spec("p1-2", "stdin")), Duration.ZERO, 9),
+        assertEquals(new PeerConfig.Sensing(List.of(spec("x", "mock"), spec("p1-2", "stdin")), Duration.ZERO, 9, false),
                 c.sensing());
-        assertEquals(new PeerConfig.Storage(true, true, Duration.ofDays(400), Path.of("/a"), Path.of("/d")), c.storage());
+        assertEquals(new PeerConfig.Storage(PeerConfig.Keeping.ALWAYS, true, Duration.ofDays(400), Path.of("/a"), Path.of("/d")), c.storage());
         assertEquals(new DashboardSettings(DashboardSettings.OFF, "eth1", null, true), c.dashboard());
         assertEquals(new PeerConfig.Log(Path.of("/l"), true, true), c.log());
         assertEquals(List.of(), c.warnings());
@@ -424,11 +426,20 @@ class PeerCommandTest {
         assertTrue(run(Map.of(), "--quorum", "2").config.warnings().get(0).startsWith(quorum));
         assertEquals(List.of(), run(Map.of(), "--quorum", "2", "--keep-data", "--peer-id", "p", "--sensor", "none").config.warnings());
         assertTrue(run(Map.of(), "--keep-data", "--sensor", "none").config.warnings().get(0).startsWith("--keep-data without --peer-id: "));
-        assertEquals(List.of("--keep-for 400: all peers drop readings that are older than 400 seconds; for days, write a d behind the"
-                + " number"), run(Map.of("PEER_KEEP_FOR", "400d"), "--keep-for", "400").config.warnings());
+        assertEquals(List.of(), run(Map.of(), "--quorum", "2", "--sensor", "none").config.warnings());
+        assertEquals(List.of("--keep-for 400s: all peers drop readings that are older than 400 seconds"),
+                run(Map.of("PEER_KEEP_FOR", "400d"), "--keep-for", "400s").config.warnings());
         assertEquals(List.of(), run(Map.of("PEER_KEEP_FOR", "400d")).config.warnings());
         assertEquals(List.of("environment variable PEER_HARTBEAT is not a known option and is ignored"),
                 run(Map.of("PEER_HARTBEAT", "1")).config.warnings());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400,false", "12m,false", "1.5m,false", "12 m,false", "86399,false", "86400,true", "1440m,true", "12min,true", "1h30m,true"})
+    void shortRetentionPeriodIsAcceptedOnlyWithAnUnambiguousUnit(String period, boolean isAccepted) {
+        Outcome outcome = run(Map.of(), "--keep-for", period);
+        assertEquals(isAccepted ? 0 : 2, outcome.code, outcome.err);
+        assertEquals(!isAccepted, outcome.err.contains("write days as in 400d"));
     }
 
     @Test

@@ -249,16 +249,16 @@ class EmbeddedLifecycleTest {
     }
 
     @Test
-    void firstStartupMovesForeignFilesAsideAndLaterStartupsClearTheRest() throws IOException, PeerFailure {
+    void firstStartupMovesForeignFilesAsideAndLaterStartupsContinueTheRest() throws IOException, PeerFailure {
         Path greenhouse = Files.createDirectories(dir.resolve("data/greenhouse"));
         Files.writeString(greenhouse.resolve("harvest.csv"), "tomatoes");
         try (EmbeddedPeer peer = group.start("greenhouse")) {
             await(submit(peer, "s", 1, 1));
         }
         group.start("greenhouse");
-        assertThat(greenhouse.resolve("moved-aside/harvest.csv")).hasContent("tomatoes");
-        assertThat(greenhouse.resolve("s.csv")).doesNotExist();
-        assertThat(greenhouse.resolve("moved-aside-2")).doesNotExist();
+        assertThat(dir.resolve("data/moved-aside/1/greenhouse/harvest.csv")).hasContent("tomatoes");
+        assertThat(greenhouse.resolve("s.csv")).exists();
+        assertThat(dir.resolve("data/moved-aside/2")).doesNotExist();
     }
 
     @Test

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sensornet.Needs;
 import sensornet.sensor.device.FakeSysfs;
 import sensornet.sensor.source.FormerIds;
+import sensornet.sensor.source.RepeatFilter;
 import sensornet.sensor.source.SettledIds;
 import sensornet.sensor.source.SourceSharing;
 
@@ -57,7 +58,7 @@ class FirstSensorIdTest {
         List<String> taken = new CopyOnWriteArrayList<>();
         Sensors sensors = Sensors.start(specs, Duration.ofHours(1), (b, n) -> taken.add(new String(b, StandardCharsets.US_ASCII)),
                 new Sensors.World(InputStream.nullInputStream(), Measuring.CLOCK, null, sysfs),
-                new SensorOwner("p", new SettledIds(), new FormerIds(recorded::contains, null), SourceSharing.NONE));
+                new SensorOwner("p", new SettledIds(), new FormerIds(recorded::contains, null), SourceSharing.NONE, RepeatFilter.NONE));
         try (sensors) {
             Eventually.until("a reading", () -> !taken.isEmpty());
         }

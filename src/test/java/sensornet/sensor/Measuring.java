@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import sensornet.sensor.source.FormerIds;
+import sensornet.sensor.source.RepeatFilter;
 import sensornet.sensor.source.SettledIds;
 import sensornet.sensor.source.SourceSharing;
 
@@ -35,7 +36,7 @@ public final class Measuring implements AutoCloseable {
         sensors = Sensors.start(specs, Duration.ofMillis(20), (b, n) ->
                 payloads.addAll(List.of(new String(b, StandardCharsets.US_ASCII).split(";"))),
                 new Sensors.World(InputStream.nullInputStream(), CLOCK, null, sysfs),
-                new SensorOwner("", ids, FormerIds.NONE, SourceSharing.NONE));
+                new SensorOwner("", ids, FormerIds.NONE, SourceSharing.NONE, RepeatFilter.NONE));
     }
 
     /** {@code sensor|temperature|humidity|pressure}, in their order. */

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,12 +18,34 @@ import sensornet.store.log.KeptFiles;
 
 /** A peer that was started without an id gets one, and has it again the next time. */
 class MadeUpIdTest {
+    private static final RunMark MOCK = new RunMark("sensors", true, Set.of());
+
     @TempDir
     Path dir;
 
     private String taken(boolean keepData) throws IOException {
-        try (MadeUpId id = MadeUpId.take(dir, keepData)) {
+        try (MadeUpId id = MadeUpId.take(dir, keepData, MOCK, false)) {
             return id.id();
+        }
+    }
+
+    @Test
+    void realRunWhoseSensorHasItsIdContinuesADirectoryOnlyIfThereIsNoOther() throws IOException {
+        RunMark real = new RunMark("sensors", false, Set.of());
+        String first;
+        try (MadeUpId id = MadeUpId.take(dir, false, real, true)) {
+            first = id.id();
+            real.make(new RealDisk(dir.resolve(first)));
+        }
+        List<String> both;
+        try (MadeUpId again = MadeUpId.take(dir, false, real, true); MadeUpId second = MadeUpId.take(dir, false, real, true)) {
+            assertEquals(first, again.id());
+            real.make(new RealDisk(dir.resolve(second.id())));
+            both = List.of(first, second.id());
+        }
+        try (MadeUpId withSensor = MadeUpId.take(dir, false, real, true); MadeUpId without = MadeUpId.take(dir, false, real, false)) {
+            assertFalse(both.contains(withSensor.id()));
+            assertTrue(both.contains(without.id()));
         }
     }
 
@@ -29,7 +53,7 @@ class MadeUpIdTest {
     void theNextStartHasTheSameIdAndASecondPeerAnotherOne() throws IOException {
         String first;
         String second;
-        try (MadeUpId one = MadeUpId.take(dir, false); MadeUpId two = MadeUpId.take(dir, false)) {
+        try (MadeUpId one = MadeUpId.take(dir, false, MOCK, false); MadeUpId two = MadeUpId.take(dir, false, MOCK, false)) {
             first = one.id();
             second = two.id();
             assertNotEquals(first, second);
@@ -49,7 +73,7 @@ class MadeUpIdTest {
         Files.createDirectories(dir);
         String cleared = taken(false);
         Path kept;
-        try (MadeUpId first = MadeUpId.take(dir, false); MadeUpId id = MadeUpId.take(dir, true)) {
+        try (MadeUpId first = MadeUpId.take(dir, false, MOCK, false); MadeUpId id = MadeUpId.take(dir, true, MOCK, false)) {
             assertEquals(cleared, first.id());
             kept = dir.resolve(id.id());
             Files.writeString(kept.resolve(KeepMark.NAME), "");
@@ -93,18 +117,18 @@ class MadeUpIdTest {
     @Test
     void afterAFailedStartNothingIsLeftUnlessThereAreReadings() throws IOException {
         Path data = dir.resolve("a/b");
-        MadeUpId id = MadeUpId.take(data, true);
+        MadeUpId id = MadeUpId.take(data, true, MOCK, false);
         Files.writeString(data.resolve(id.id()).resolve("journal"), "");
         assertTrue(id.discard());
         assertFalse(Files.exists(dir.resolve("a")), "the start had made it");
         id.close();
 
-        MadeUpId other = MadeUpId.take(data, true);
+        MadeUpId other = MadeUpId.take(data, true, MOCK, false);
         Files.writeString(data.resolve(other.id()).resolve("s1.csv"), "");
         assertFalse(other.discard());
         assertTrue(Files.exists(data.resolve(other.id()).resolve("s1.csv")));
         other.close();
-        try (MadeUpId again = MadeUpId.take(data, true)) {
+        try (MadeUpId again = MadeUpId.take(data, true, MOCK, false)) {
             assertFalse(again.discard(), "an earlier start had made it");
         }
     }
@@ -123,7 +147,7 @@ class MadeUpIdTest {
 
     private boolean isDiscarded(String file, byte[] content, boolean kept) throws IOException {
         Path data = Files.createTempDirectory(dir, "data");
-        try (MadeUpId id = MadeUpId.take(data, true)) {
+        try (MadeUpId id = MadeUpId.take(data, true, MOCK, false)) {
             Files.write(data.resolve(id.id()).resolve(file), content);
             if (kept) {
                 Files.writeString(data.resolve(id.id()).resolve(KeepMark.NAME), "");
@@ -137,7 +161,7 @@ class MadeUpIdTest {
     void aDirectoryThatOnlyLooksLikeOneIsNotTaken(@TempDir Path data) throws IOException {
         String name = "00000000-0000-0000-0000-000000000000";
         Files.createDirectories(data.resolve(name));
-        try (MadeUpId id = MadeUpId.take(data, false)) {
+        try (MadeUpId id = MadeUpId.take(data, false, MOCK, false)) {
             assertNotEquals(name, id.id());
         }
     }

@@ -121,7 +121,7 @@ class VerifyTest {
     void remarkOnAMissingJournalPredictsWhetherStartupRestoresIt(boolean hasPromise) throws Exception {
         Path peer = stoppedPeer();
         try (DataDirectory directory = DataDirectory.lock(peer)) {
-            new PromiseFile(directory.disk()).write(new ViewId(1, new Identity("p", 1)), History.FULL, 1, false);
+            new PromiseFile(directory.disk()).write(new ViewId(1, new Identity("p", 1)), History.FULL, 1);
         }
         Files.delete(peer.resolve("journal"));
         if (!hasPromise) {

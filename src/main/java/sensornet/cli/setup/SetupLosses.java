@@ -29,6 +29,7 @@ import sensornet.sensor.SensorSpec;
 import sensornet.sensor.source.RecordedIds;
 import sensornet.sensor.text.FieldOption;
 import sensornet.store.DataDirectory;
+import sensornet.store.VolatileDisk;
 import sensornet.tls.GroupKey;
 
 /**
@@ -59,13 +60,16 @@ final class SetupLosses {
     }
 
     /**
-     * Returns a warning for each loss. On a host without a history, only the retention period is checked.
+     * Returns a warning for each loss. On a host without a history, only the file system and the retention period are checked.
      *
      * @param questions supplies the sensors that are being replaced or removed
      * @param joins whether the group's options come from a join line
      */
     static List<String> of(HostOptions before, HostOptions after, SetupQuestions questions, boolean joins) throws IOException {
         SetupLosses found = new SetupLosses(before, after);
+        if (!PeerDirectories.isOfPeer(after.peerDir())) {
+            VolatileDisk.at(after.peerDir()).ifPresent(problem -> found.losses.add(problem.what() + ": " + problem.remedy() + "."));
+        }
         if (!PeerDirectories.isOfPeer(before.peerDir()) && !PeerDirectories.isOfPeer(after.peerDir())) {
             if (!joins) { // A joining host must accept the group's retention period.
                 found.checkExpiry();
@@ -159,8 +163,8 @@ final class SetupLosses {
         if (others.contains(after.peerId())) {
             losses.add("Another host is called " + after.peerId() + ", and host names must be unique in a group.");
         }
-        if (changes(Opt.KEEP_DATA) && !next.storage().keepData()) {
-            losses.add("Without --keep-data, a peer does not keep its history and rules across a restart.");
+        if (changes(Opt.KEEP_DATA) && !next.continuesData()) {
+            losses.add("With --keep-data=false, a peer does not keep its history and rules across a restart.");
         }
         if (changes(Opt.QUORUM) && next.protocol().options().quorum() > others.size() + 1) {
             losses.add("With --quorum " + next.protocol().options().quorum()

@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.file.FileHeld;
+import sensornet.store.DirectoryMark;
 import sensornet.store.Disk;
-import sensornet.store.KeepMark;
 import sensornet.store.log.Journal;
 import sensornet.store.log.KeptFiles;
 import sensornet.store.log.PromiseFile;
@@ -38,7 +38,8 @@ public final class FileWatch {
     private static final int ROWS = 4;
 
     private final Disk disk;
-    private final boolean keepData;
+    /** Null if the data is not kept. */
+    private final DirectoryMark mark;
     private final Journal journal;
     private final PromiseFile promise;
     private final KeptFiles kept;
@@ -56,10 +57,10 @@ public final class FileWatch {
     private int failed;
 
     /** Call it when everything is open and in order. */
-    public FileWatch(Disk disk, boolean keepData, Journal journal, PromiseFile promise, KeptFiles kept, CsvFiles csv,
+    public FileWatch(Disk disk, DirectoryMark mark, Journal journal, PromiseFile promise, KeptFiles kept, CsvFiles csv,
               LongSupplier nanos) throws IOException {
         this.disk = disk;
-        this.keepData = keepData;
+        this.mark = mark;
         this.journal = journal;
         this.promise = promise;
         this.kept = kept;
@@ -114,14 +115,14 @@ public final class FileWatch {
         if (journalGone) {
             disk.restore();
         }
-        if (keepData && !disk.exists(KeepMark.NAME)) {
-            changed.add(KeepMark.NAME);
-            KeepMark.make(disk); // before the journal, so that no start clears the journal after a crash in between
+        if (mark != null && !disk.exists(mark.name())) {
+            changed.add(mark.name());
+            mark.make(disk); // before the journal, so that no start clears the journal after a crash in between
         }
         if (journalGone) {
             changed.add(Journal.NAME);
             journal.writeAnew();
-            promise.write(promise.promised(), promise.history(), promise.quorum(), true);
+            promise.write(promise.promised(), promise.history(), promise.quorum());
             kept.forgetMissing();
         }
         csv.obstacles().retry();

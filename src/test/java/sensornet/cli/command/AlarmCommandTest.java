@@ -101,8 +101,7 @@ class AlarmCommandTest {
             reports(-20);
             assertThat(assertThrows(UsageException.class, () -> alarm("add", "a-g above -15")).getMessage()).contains("did you mean a-f?");
             assertThat(assertThrows(UsageException.class, () -> alarm("try", "a-g above -15")).getMessage()).contains("did you mean a-f?");
-            assertEquals("Alarm when a-f is above -15 °C.\nMonitoring the temperature of a-f (now -20 °C)."
-                    + "\nWarning: no host has --keep-data, so a power failure erases this rule.\n",
+            assertEquals("Alarm when a-f is above -15 °C.\nMonitoring the temperature of a-f (now -20 °C).\n",
                     alarm("add", "a-f", "above", "-15"));
             reports(-12.5);
             Await.until("the message", () -> !webhook.requests().isEmpty());

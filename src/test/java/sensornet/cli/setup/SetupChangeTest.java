@@ -45,11 +45,11 @@ class SetupChangeTest {
 
     @Test
     void retentionOfTwelveMinutesRequiresForceEvenOnANewHost() throws Exception {
-        String refusal = assertThrows(UsageException.class, () -> setup("a", "", "--yes", "--keep-for=12m")).getMessage();
+        String refusal = assertThrows(UsageException.class, () -> setup("a", "", "--yes", "--keep-for=12min")).getMessage();
         assertTrue(refusal.contains("a year is 365d"), refusal);
         assertFalse(Files.exists(dir.resolve("a")));
-        setup("b", setup("a", "", "--yes", "--force", "--keep-for=12m"), "--yes", "--join");
-        assertEquals(List.of("12m"), options("b").all(Opt.KEEP_FOR));
+        setup("b", setup("a", "", "--yes", "--force", "--keep-for=12min"), "--yes", "--join");
+        assertEquals(List.of("12min"), options("b").all(Opt.KEEP_FOR));
     }
 
     @Test

@@ -225,7 +225,7 @@ class SetupCommandTest {
     void changeThatLosesDataOrMonitoringRequiresConfirmationOrForce() throws Exception {
         runningLab();
         String before = read("a/peer.env");
-        Map<String, String> told = Map.of("--keep-for=12m", "beginning with 1000 ", "--keep-for=100d", "beginning with 900 ",
+        Map<String, String> told = Map.of("--keep-for=12min", "beginning with 1000 ", "--keep-for=100d", "beginning with 900 ",
                 "--peer-id=b", "stay behind", "--data-dir=" + dir.resolve("other"), "stay behind", "--keep-data=false", "and rules",
                 "--sensor=none", "Freezer 1 (hwmon) will no longer", "--sensor=a=mock", "no longer be measured", "--quorum=2", "nothing is",
                 "--sensor-interval=15h", "only every", "--sensor-option=temperature-range=-30..-18", "No rule can monitor");
@@ -265,7 +265,7 @@ class SetupCommandTest {
         setup("a", "", "--yes", "--peer-id", "a", "--data-dir", dir.resolve("data").toString(), "--sensor", "stdin", "--notify", NTFY);
         write("data/a/journal", "");
         logbook(Edit.put("rule", "* above -15", Map.of()));
-        assertThat(setup("a", "", "--force", "--keep-for=12m")).contains("(a year is 365d)");
+        assertThat(setup("a", "", "--force", "--keep-for=12min")).contains("(a year is 365d)");
         assertThat(setup("a", "", "--force", "--sensor-option=drop=temperature_c")).contains("No rule can monitor");
         assertThat(setup("a", "", "--yes", "--sensor-option=gw:drop=label")).doesNotContain("No rule can monitor");
         assertThat(setup("a", "8\n1\nyes\n")).contains("no channel left");

@@ -83,7 +83,7 @@ class JavaProgramIT {
         start(peers.dir(), Files.readString(Path.of("src/test/resources/RedeployingProgram.txt")),
                 PeerProcess.JAR.toAbsolutePath().toString(), "" + peers.broadcastPort());
         Await.until("it has ended", Duration.ofMinutes(3), () -> !program.isAlive());
-        assertThat(output().lines()).contains("kept loaders: 0").filteredOn("last: 1"::equals).hasSize(6);
+        assertThat(output().lines()).contains("kept loaders: 0", "last: 1", "last: 6");
     }
 
     @Test
@@ -125,7 +125,8 @@ class JavaProgramIT {
         start(jar, Files.readString(Path.of("src/test/resources/FiftyPeersProgram.txt")), "" + peers.broadcastPort(),
                 "" + Peers.freeTcpPort());
         Await.until("it has ended", Duration.ofMinutes(3), () -> !program.isAlive());
-        assertThat(output().lines()).contains("readings: 50", "new threads: []", "new descriptors: 0", "new properties: []",
+        // Each of the 50 peers continues the data, and so receives one more reading than the one before.
+        assertThat(output().lines()).contains("readings: 1275", "new threads: []", "new descriptors: 0", "new properties: []",
                 "exception handler: null", "shutdown hooks: 0", "files: [data]");
     }
 

@@ -46,9 +46,12 @@ class NamelessPeerIT {
 
     private Process start(String... options) throws IOException {
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx64m",
-                "-jar", Path.of("target", "peer.jar").toAbsolutePath().toString(), "--sensor", "none", "--join-timeout", "100ms",
+                "-jar", Path.of("target", "peer.jar").toAbsolutePath().toString(), "--join-timeout", "100ms",
                 "--broadcast-port", "" + broadcastPort, "--http-port", "off"));
         command.addAll(List.of(options));
+        if (!command.contains("--sensor")) {
+            command.addAll(List.of("--sensor", "none"));
+        }
         Path output = outputDir.resolve(all.size() + ".out");
         outputs.add(output);
         ProcessBuilder builder = new ProcessBuilder(command).directory(dir.toFile()).redirectErrorStream(true)

@@ -31,7 +31,7 @@ class RetentionIT {
     final Peers peers = new Peers();
 
     private PeerProcess start(String id, String... options) {
-        List<String> all = new ArrayList<>(List.of("--keep-data", "--keep-for", "5m"));
+        List<String> all = new ArrayList<>(List.of("--keep-data", "--keep-for", "5min"));
         Collections.addAll(all, options);
         return peers.start(id, all.toArray(String[]::new));
     }

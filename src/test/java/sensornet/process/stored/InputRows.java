@@ -11,6 +11,8 @@ import sensornet.process.Await;
 /** Finds out what a host records for one line of input. */
 final class InputRows {
     private static final String MARKER = "marker";
+    /** The only timestamp in the stored input lines, in seconds since 1970. */
+    private static final long STORED_TIME = 1_740_808_800;
     private static final Set<String> NO_VALUES = Set.of("sequence", "timestamp", "sensor_id");
 
     private InputRows() {
@@ -20,8 +22,9 @@ final class InputRows {
     static List<String> of(StoredHost host, String line) throws IOException {
         long before = host.get("/readings?format=json").lines().count();
         String path = "/readings?format=json&from=" + (before + 1);
-        // A line may give any number of rows, so a second line marks their end.
-        host.process().feed(List.of(line.replace('\'', '"'), "DATA|" + MARKER + "|2025-06-01T00:00:00Z|0||"));
+        // The host skips a line that its history has, so both lines must be new. The second marks the end of the first one's rows.
+        String later = line.replace(Long.toString(STORED_TIME), Long.toString(STORED_TIME + before));
+        host.process().feed(List.of(later.replace('\'', '"'), "DATA|" + MARKER + "|2025-06-01T00:00:00Z|" + before + "||"));
         Await.until("the marker is recorded", () -> host.get(path).contains(MARKER));
         List<String> values = new ArrayList<>();
         for (String json : host.get(path).lines().toList()) {
