@@ -4,7 +4,7 @@
  *
  * A message and its handling are one step, which reads the sender's state. The step may happen at any time while the sender is in
  * that state, or never, which stands for slow links, broken links and partitions. There are no timers and no failure detector: any
- * peer may begin a round or give up at any time. Each step is on disk at once, as with --fsync.
+ * peer may begin a round or give up at any time. Each step is on disk at once.
  *
  * The model omits messages that arrive after their sender has moved on, discovery, elections, the negotiation of a merge, views below
  * the quorum, incarnations, sparse view lists, retention, corruption and liveness. It is no proof of the code. Here every peer counts

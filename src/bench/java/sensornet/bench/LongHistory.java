@@ -56,7 +56,7 @@ public final class LongHistory {
     }
 
     private void write(Path directory, long rows) throws IOException {
-        Store store = Stores.on(new RealDisk(directory), true, false);
+        Store store = Stores.on(new RealDisk(directory), true);
         if (store.open(0).log().last() == 0) {
             store.execute(new StoreOp.Mark(new ViewMark(new ViewId(1, HOSTS[0]), 1)), null);
             for (long seq = 1; seq <= rows; seq++) {
@@ -88,7 +88,7 @@ public final class LongHistory {
         System.out.printf(Locale.ROOT, "written in %.1f s; CSV %.0f MB, sealed %.3f and growing journal %.3f of that%n",
                 (System.nanoTime() - began) / 1e9, csv / 1e6, size(directory, "sealed-.*") / csv, size(directory, "journal") / csv);
         began = System.nanoTime();
-        Recovered found = Stores.on(new RealDisk(directory), true, false).open(0);
+        Recovered found = Stores.on(new RealDisk(directory), true).open(0);
         System.out.printf(Locale.ROOT, "opened in %.2f s: %d entries%n", (System.nanoTime() - began) / 1e9, found.log().last());
     }
 }

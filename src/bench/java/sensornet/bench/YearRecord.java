@@ -65,7 +65,7 @@ final class YearRecord {
 
     private static void generate(Path directory, Instant start, int minutes, Order order) throws IOException {
         AtomicLong nanos = new AtomicLong(); // by the real clock this is a flood, and nothing would be compressed
-        Store store = new Store(new RealDisk(Files.createDirectories(directory)), true, false, nanos::get, System::currentTimeMillis, null);
+        Store store = new Store(new RealDisk(Files.createDirectories(directory)), true, nanos::get, System::currentTimeMillis, null);
         store.open(0);
         store.execute(new StoreOp.Mark(new ViewMark(new ViewId(1, HOSTS.get(0)), 1)), null);
         Random random = new Random(1);

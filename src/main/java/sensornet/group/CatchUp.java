@@ -280,15 +280,15 @@ final class CatchUp {
     /**
      * With a quorum that keeps the contract (G7) this never happens. Still it is not refused. A peer does not know how many
      * peers there are: two groups that both have a quorum of at most half of them have to become one. And after a power cut
-     * of a whole site without {@code --fsync}, a peer that refused would stay outside until a person helped. What is cut is kept,
+     * of a whole site whose disks ignore flushes, a peer that refused would stay outside until a person helped. What is cut is kept,
      * and put in again.
      */
     private void warnOfChangedRows(long rows) {
         int quorum = group.settings().options().quorum();
         if (quorum > 1 && rows > 0) {
             LOG.warn("{} rows of this peer's CSV files change, which --quorum {} should prevent: either it is not more "
-                    + "than half of all peers, or more of them have lost data than it allows for (a power cut without "
-                    + "--fsync counts)", rows, quorum);
+                    + "than half of all peers, or more of them have lost data than it allows for (a power failure counts "
+                    + "if the disk ignores flushes)", rows, quorum);
         }
     }
 

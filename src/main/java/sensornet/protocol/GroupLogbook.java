@@ -88,16 +88,16 @@ public final class GroupLogbook implements Logbook {
 
     /** Called when the events before the given position have been synced to disk. */
     public void onStored(long position) {
-        protocol.event(false, () -> replication.onStored(position));
+        protocol.routineEvent(() -> replication.onStored(position));
     }
 
     /** See {@link Replication#onRepaired}. */
     public void onRepaired(EventLog left) {
-        protocol.event(false, () -> replication.onRepaired(left, wallClock.getAsLong()));
+        protocol.routineEvent(() -> replication.onRepaired(left, wallClock.getAsLong()));
     }
 
     /** Passes the result of {@link LogbookEffects#read} to its callback, under the protocol's monitor. */
     public void onRead(Consumer<List<String>> done, List<String> events) {
-        protocol.event(false, () -> done.accept(events));
+        protocol.routineEvent(() -> done.accept(events));
     }
 }

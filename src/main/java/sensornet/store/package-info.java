@@ -10,7 +10,7 @@
  * <li>{@code logbook}: the logbook's file.
  * </ul>
  *
- * <p>The write order is: journal, optional fsync, acknowledgement, commit mark, CSV rows. A truncation syncs the kept entries, then a
+ * <p>The write order is: journal, fsync, acknowledgement, commit mark, CSV rows. A truncation syncs the kept entries, then a
  * marker, and then shortens the journal and the CSV files. So the journal holds all acknowledged entries, and can rebuild the CSV files.
  */
 package sensornet.store;

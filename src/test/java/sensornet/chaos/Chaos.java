@@ -22,7 +22,6 @@ final class Chaos {
         int perSecond = PER_SECOND;
         int keepForSeconds = 0;
         boolean tls = false;
-        boolean fsync = false;
         try {
             for (int i = 0; i < args.length; i++) {
                 switch (args[i]) {
@@ -32,7 +31,6 @@ final class Chaos {
                     case "--rate" -> perSecond = Integer.parseInt(args[++i]);
                     case "--keep-for" -> keepForSeconds = Integer.parseInt(args[++i]);
                     case "--tls" -> tls = true;
-                    case "--fsync" -> fsync = true;
                     default -> throw new IllegalArgumentException(args[i]);
                 }
             }
@@ -43,13 +41,13 @@ final class Chaos {
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
             fail("not understood: " + e.getMessage() + ". Usage: scripts/chaos.sh --minutes M (0.3 or more) --seed S "
                     + "[--mode default|quorum] [--rate READINGS_A_SECOND_AT_EACH_HOST] [--keep-for SECONDS (" + LEAST_KEPT + " or more)]"
-                    + " [--tls] [--fsync]");
+                    + " [--tls]");
         }
         String impossible = CutNetwork.impossible();
         if (impossible != null) {
             fail(impossible);
         }
-        ChaosSettings settings = prepare(seed, mode.equals("quorum"), Math.round(minutes * 60_000), perSecond, keepForSeconds, tls, fsync);
+        ChaosSettings settings = prepare(seed, mode.equals("quorum"), Math.round(minutes * 60_000), perSecond, keepForSeconds, tls);
         ChaosRun run = new ChaosRun(settings, line -> System.out.println(line));
         System.out.println("chaos run, seed " + seed + ", mode " + mode + ", " + minutes + " minutes, process "
                 + ProcessHandle.current().pid());
@@ -65,13 +63,13 @@ final class Chaos {
     }
 
     /** A directory and jars of its own: a build meanwhile must not change what is running. */
-    static ChaosSettings prepare(long seed, boolean quorum, long millis, int perSecond, int keepForSeconds, boolean tls, boolean fsync)
+    static ChaosSettings prepare(long seed, boolean quorum, long millis, int perSecond, int keepForSeconds, boolean tls)
             throws IOException {
         Path dir = Path.of("target", "chaos", (quorum ? "quorum-" : "default-") + seed + "-"
                 + ProcessHandle.current().pid()).toAbsolutePath();
         ChaosReport.delete(dir);
         Files.createDirectories(dir);
-        ChaosSettings settings = new ChaosSettings(seed, quorum, millis, perSecond, keepForSeconds, tls, fsync, dir);
+        ChaosSettings settings = new ChaosSettings(seed, quorum, millis, perSecond, keepForSeconds, tls, dir);
         copyTo(settings.jar());
         copyTo(settings.bridges());
         return settings;

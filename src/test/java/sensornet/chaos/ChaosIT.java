@@ -21,7 +21,7 @@ class ChaosIT {
             System.out.println("SKIPPED: " + impossible);
             Assumptions.abort(impossible);
         }
-        ChaosRun run = new ChaosRun(Chaos.prepare(SEED, false, 40_000, Chaos.PER_SECOND, 0, false, false), System.out::println);
+        ChaosRun run = new ChaosRun(Chaos.prepare(SEED, false, 40_000, Chaos.PER_SECOND, 0, false), System.out::println);
         List<String> violations = run.go();
         assertEquals(List.of(), violations, () -> "see " + run.reportFile());
     }

@@ -49,7 +49,7 @@ final class ChaosReport {
                 + " s of plan time, " + settings.perSecond() + " readings/s at each host");
         lines.add("again: scripts/chaos.sh --minutes " + settings.millis() / 60_000.0 + " --seed " + settings.seed()
                 + " --mode " + settings.mode() + " --rate " + settings.perSecond() + " --keep-for " + settings.keepForSeconds()
-                + (settings.tls() ? " --tls" : "") + (settings.fsync() ? " --fsync" : ""));
+                + (settings.tls() ? " --tls" : ""));
         lines.add("options of p1: " + String.join(" ", settings.peerOptions(1)));
         lines.add("");
         lines.add(violations.isEmpty() ? "Nothing was violated." : "VIOLATED:");

@@ -11,10 +11,9 @@ import java.util.List;
  * @param perSecond readings fed to each host
  * @param keepForSeconds after which readings leave the record; 0: never
  * @param tls whether peers and readers use TLS
- * @param fsync whether peers run with {@code --fsync}
  * @param dir for everything the run writes
  */
-record ChaosSettings(long seed, boolean quorum, long millis, int perSecond, int keepForSeconds, boolean tls, boolean fsync, Path dir) {
+record ChaosSettings(long seed, boolean quorum, long millis, int perSecond, int keepForSeconds, boolean tls, Path dir) {
     static final String HEAP = "-Xmx64m";
     /** Resident memory of a peer above which it counts as not bounded, in MiB. */
     static final int MAX_RSS_MIB = 300;
@@ -50,9 +49,6 @@ record ChaosSettings(long seed, boolean quorum, long millis, int perSecond, int 
         }
         if (trims()) {
             options.addAll(List.of("--keep-for", keepForSeconds + "s"));
-        }
-        if (fsync) {
-            options.add("--fsync");
         }
         return concat(options, tlsOptions(host));
     }

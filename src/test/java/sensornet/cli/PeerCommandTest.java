@@ -71,7 +71,7 @@ class PeerCommandTest {
                 c.protocol());
         assertEquals(new PeerConfig.Network("127.0.0.1", 0, 9999, null), c.network());
         assertEquals(new PeerConfig.Sensing(List.of(spec(c.peerId(), "mock")), Duration.ofSeconds(15), 20_000, false), c.sensing());
-        assertEquals(new PeerConfig.Storage(PeerConfig.Keeping.IF_REAL, false, null, null, Path.of("data")), c.storage());
+        assertEquals(new PeerConfig.Storage(PeerConfig.Keeping.IF_REAL, null, null, Path.of("data")), c.storage());
         assertEquals(new DashboardSettings(0, null, null, false), c.dashboard());
         assertEquals(NotifySettings.NONE, c.notifySettings());
         assertFalse(c.log().showsElection());
@@ -95,7 +95,7 @@ class PeerCommandTest {
         assertEquals(new PeerConfig.Network("eth0", 7, 8, "10.1.255.255"), c.network());
         assertEquals(new PeerConfig.Sensing(List.of(spec("x", "mock"), spec("p1-2", "stdin")), Duration.ZERO, 9, false),
                 c.sensing());
-        assertEquals(new PeerConfig.Storage(PeerConfig.Keeping.ALWAYS, true, Duration.ofDays(400), Path.of("/a"), Path.of("/d")), c.storage());
+        assertEquals(new PeerConfig.Storage(PeerConfig.Keeping.ALWAYS, Duration.ofDays(400), Path.of("/a"), Path.of("/d")), c.storage());
         assertEquals(new DashboardSettings(DashboardSettings.OFF, "eth1", null, true), c.dashboard());
         assertEquals(new PeerConfig.Log(Path.of("/l"), true, true), c.log());
         assertEquals(List.of(), c.warnings());
@@ -113,7 +113,7 @@ class PeerCommandTest {
         assertTrue(rows.contains(List.of("--group", "env", "environment PEER_GROUP")), shown.out);
         assertTrue(rows.contains(List.of("--quorum", "2", "@" + file + ":1")), shown.out);
         assertTrue(rows.contains(List.of("--keep-data", "true", "@" + file + ":2")), shown.out);
-        assertTrue(rows.contains(List.of("--fsync", "false", "default")), shown.out);
+        assertTrue(rows.contains(List.of("--fsync", "true", "default")), shown.out);
         assertTrue(rows.contains(List.of("--broadcast-address", "-", "default")), shown.out);
         assertEquals(2, run(Map.of(), "--print-config", "--port", "70000").code);
     }
@@ -250,8 +250,8 @@ class PeerCommandTest {
         assertEquals(3_000, c.protocol().heartbeatIntervalMs());
         assertEquals(List.of(new Seed("a", 1), new Seed("b", 2)), c.protocol().seeds());
         assertEquals(List.of(spec("x", "mock"), spec("p-2", "none")), c.sensing().sensors());
-        assertTrue(c.storage().keepData() && !c.storage().fsync());
-        assertEquals(List.of(), c.warnings());
+        assertTrue(c.storage().keepData());
+        assertEquals(List.of("PEER_FSYNC=FALSE is ignored: a peer always flushes readings to disk before it acknowledges them"), c.warnings());
     }
 
     @Test

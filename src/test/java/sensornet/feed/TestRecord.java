@@ -37,7 +37,7 @@ public final class TestRecord implements StoreEvents, AutoCloseable {
 
     public TestRecord(Path directory) throws IOException {
         this.directory = directory;
-        store = Stores.on(new RealDisk(directory), true, false);
+        store = Stores.on(new RealDisk(directory), true);
         journal = new JournalState(store.open(0).log());
         history = Histories.of(directory);
         deliver();

@@ -52,7 +52,7 @@ final class LonePeer implements Effects {
 
     LonePeer(Member self, GroupOptions options) {
         this.self = self;
-        store = Stores.on(disk, true, false);
+        store = Stores.on(disk, true);
         try {
             Settings settings = new Settings("sensors", options, Priority.ID, 500, 300, List.of());
             protocol = new PeerProtocol(settings, self, store.open(0), this, () -> now, new Random(1));
@@ -142,7 +142,7 @@ final class LonePeer implements Effects {
     }
 
     @Override
-    public void flush(boolean patient) {
+    public void flush() {
         if (storing) {
             return;
         }

@@ -69,7 +69,7 @@ class RecordReplayTest implements StoreEvents {
     @BeforeEach
     void open() throws IOException {
         dir = Files.createTempDirectory(all, "peer");
-        store = Stores.on(new RealDisk(dir), true, false);
+        store = Stores.on(new RealDisk(dir), true);
         journal = new JournalState(store.open(0).log());
         views = null;
         asked = 0;

@@ -81,9 +81,9 @@ final class DiskFaultRun {
             peers = (int) rng.between(3, 5);
             quorum = peers == 5 ? 4 : peers - 1;
         }
-        // Without --fsync, a quorum's contract covers few power failures. Beyond it, shown rows may change, and all else must hold.
-        boolean fsync = rng.chance(0.35);
-        boolean beyond = quorum > 1 && !fsync && rng.chance(0.4);
+        // If disks ignore flushes, a quorum's contract covers few power failures. Beyond it, shown rows may change, and all else must hold.
+        boolean honoursFlushes = rng.chance(0.5);
+        boolean beyond = quorum > 1 && !honoursFlushes && rng.chance(0.4);
         Settings settings = new Settings("sim", new GroupOptions(quorum, "id", 250, 1_000), Priority.ID, 250, 200, List.of());
         Map<Fault, Integer> faults = faults(rng, needsPowerFailures);
         long networkDelay = rng.spread(200, 10 * MS);
@@ -91,8 +91,8 @@ final class DiskFaultRun {
         long feedGap = rng.spread(50 * MS, 2_000 * MS);
         long faultGap = rng.spread(400, 4_000) * MS;
         List<Steering.Rule> steering = rng.chance(0.3) ? Steering.draw(rng) : List.of();
-        Plan plan = new Plan(peers, quorum, true, fsync, settings, 20 * MS, false, true, networkDelay, 0.05, diskDelay, 5_000, feedGap, 2,
-                600, 20_000 * MS, faultGap, faults, steering, 60_000 * MS, beyond);
+        Plan plan = new Plan(peers, quorum, true, honoursFlushes, settings, 20 * MS, false, true, networkDelay, 0.05, diskDelay, 5_000,
+                feedGap, 2, 600, 20_000 * MS, faultGap, faults, steering, 60_000 * MS, beyond);
         return rng.chance(0.15) ? plan.keepingFor(rng.spread(3_000, 15_000)) : plan;
     }
 

@@ -167,7 +167,7 @@ final class DiskFaults {
             limits.repairKilled(host);
         }
         sim.reached(isRepair ? RecoveryKind.REPAIR_KILLED : RecoveryKind.STARTUP_KILLED);
-        if (rng.chance(0.3) && (sim.plan.fsync() || sim.faults.mayLoseTail(host))) {
+        if (rng.chance(0.3) && (sim.plan.honoursFlushes() || sim.faults.mayLoseTail(host))) {
             host.crash(Fault.CRASH_UNFORCED_LOST);
         }
     }

@@ -206,7 +206,7 @@ final class Faults {
     void crash(Fault kind, SimHost host) {
         Fault allowed = kind;
         if (kind == Fault.CRASH_ALL_LOST && !mayLose(host)
-                || kind == Fault.CRASH_UNFORCED_LOST && !sim.plan.fsync() && !mayLoseTail(host)) {
+                || kind == Fault.CRASH_UNFORCED_LOST && !sim.plan.honoursFlushes() && !mayLoseTail(host)) {
             allowed = Fault.CRASH;
         }
         if (!host.running() || !sim.plan.keepData() && !mayLose(host)) {

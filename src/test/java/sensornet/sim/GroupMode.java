@@ -11,7 +11,7 @@ import sensornet.model.GroupOptions;
  *
  * @param hasQuorum whether the quorum is a majority, or else 1
  */
-public record GroupMode(int peers, boolean hasQuorum, boolean fsync, boolean retention) {
+public record GroupMode(int peers, boolean hasQuorum, boolean retention) {
     private static final long MS = SimClock.MS;
 
     /** The seed decides the delays and timeouts. The plan has no faults. */
@@ -24,14 +24,14 @@ public record GroupMode(int peers, boolean hasQuorum, boolean fsync, boolean ret
         long diskDelay = rng.spread(200, 10 * MS);
         GroupOptions options = new GroupOptions(quorum, "id", 250, 750);
         Settings settings = new Settings("sim", options, Priority.ID, electionTimeoutMs, joinTimeoutMs, List.of());
-        Plan plan = new Plan(peers, quorum, true, fsync, settings, 50 * MS, false, true, networkDelay, 0, diskDelay, 5_000, 1_000 * MS, 1,
+        Plan plan = new Plan(peers, quorum, true, true, settings, 50 * MS, false, true, networkDelay, 0, diskDelay, 5_000, 1_000 * MS, 1,
                 1_000, 0, MS, Map.of(), List.of(), 120_000 * MS, false);
         return retention ? plan.keepingFor(rng.between(2_000, 6_000)) : plan;
     }
 
-    /** Returns a name such as {@code 3+quorum+fsync}. */
+    /** Returns a name such as {@code 3+quorum+retention}. */
     @Override
     public String toString() {
-        return peers + (hasQuorum ? "+quorum" : "+default") + (fsync ? "+fsync" : "") + (retention ? "+retention" : "");
+        return peers + (hasQuorum ? "+quorum" : "+default") + (retention ? "+retention" : "");
     }
 }

@@ -373,7 +373,7 @@ final class Invariants {
     private boolean holds(int seq, int reading, View view, Member member) {
         SimHost host = sim.hostOf(member.id());
         return !host.keptSince(member.identity())
-                || holds(host, seq, reading, view, member.identity(), sim.plan.fsync());
+                || holds(host, seq, reading, view, member.identity(), sim.plan.honoursFlushes());
     }
 
     private static boolean holds(SimHost host, int seq, int reading, View view, Identity member, boolean forced) {
@@ -426,7 +426,7 @@ final class Invariants {
         }
         // A process that died in the middle of a cut completes it at its next start: those rows are kept beside.
         long mustBeShown = Math.min(host.shown(), known.written());
-        known.recovered(found.last(), found.committed(), sim.plan.fsync());
+        known.recovered(found.last(), found.committed(), sim.plan.honoursFlushes());
         if (recovered.log().last() != known.last()) {
             throw new Violation("G8-recovery", host + " recovered last=" + recovered.log().last() + " of "
                     + known.last());

@@ -172,7 +172,7 @@ final class JournalModel {
         }
     }
 
-    /** As found on the disk by a process that starts; with {@code --fsync} it may rely on all of it from now on. */
+    /** As found on the disk by a process that starts; if that disk honours flushes, it may rely on all of it from now on. */
     void recovered(int foundLast, int foundCommitted, boolean forced) {
         noteLost(foundLast);
         cut(foundLast);

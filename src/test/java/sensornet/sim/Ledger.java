@@ -22,7 +22,7 @@ final class Ledger {
     private final Map<Reading, Integer> standIns = new HashMap<>();
     /** Those that were too old somewhere, and left. */
     private final BitSet left = new BitSet();
-    /** Those that a disk lost, in a power cut without {@code --fsync} or altogether. */
+    /** Those that a disk lost, in a power cut after an ignored flush, or altogether. */
     private final BitSet lost = new BitSet();
 
     /** @param n the origin's own counter, from 1 on */

@@ -10,6 +10,7 @@ import sensornet.model.GroupOptions;
 /**
  * Everything a seed decides before the run: how many peers with which options, what network and disks, which faults.
  *
+ * @param honoursFlushes false if the disks ignore the flush that ends a batch, so that a power failure can take acknowledged entries
  * @param tick between two ticks of the protocol
  * @param newPortAtStart whether a restarted peer listens elsewhere
  * @param faultTime how long faults come; after that everything is healed
@@ -20,7 +21,7 @@ import sensornet.model.GroupOptions;
  * @param beyond with a quorum: power cuts may take more unforced tails than the contract allows. Shown rows may change
  *     then, and the group has to come together all the same
  */
-record Plan(int peers, int quorum, boolean keepData, boolean fsync, Settings settings, long tick,
+record Plan(int peers, int quorum, boolean keepData, boolean honoursFlushes, Settings settings, long tick,
             boolean newPortAtStart, boolean startTogether, long baseDelay, double datagramLoss, long diskBase, int linkQueue,
             long feedGap, int feedBatch, int maxReadings, long faultTime, long faultGap, Map<Fault, Integer> faults,
             List<Steering.Rule> steering, long healTime, boolean beyond) {
@@ -56,12 +57,12 @@ record Plan(int peers, int quorum, boolean keepData, boolean fsync, Settings set
 
     Plan keepingFor(long ms) {
         Settings s = settings;
-        return new Plan(peers, quorum, keepData, fsync, new Settings(s.group(), s.options().withKeepFor(ms), s.priority(),
+        return new Plan(peers, quorum, keepData, honoursFlushes, new Settings(s.group(), s.options().withKeepFor(ms), s.priority(),
                 s.electionTimeoutMs(), s.joinTimeoutMs(), s.seeds()), tick, newPortAtStart, startTogether, baseDelay, datagramLoss, diskBase,
                 linkQueue, feedGap, feedBatch, maxReadings, faultTime, faultGap, faults, steering, healTime, beyond);
     }
 
-    Plan withoutFsync() {
+    Plan ignoringFlushes() {
         return new Plan(peers, quorum, keepData, false, settings, tick, newPortAtStart, startTogether, baseDelay, datagramLoss, diskBase,
                 linkQueue, feedGap, feedBatch, maxReadings, faultTime, faultGap, faults, steering, healTime, beyond);
     }
@@ -91,7 +92,7 @@ record Plan(int peers, int quorum, boolean keepData, boolean fsync, Settings set
                 faults.put(f, (int) rng.between(1, 5));
             }
         }
-        return new Plan(peers, peers / 2 + 1, rng.chance(0.9), rng.chance(0.3), settings, 20 * MS, rng.chance(0.2), true,
+        return new Plan(peers, peers / 2 + 1, rng.chance(0.9), rng.chance(0.7), settings, 20 * MS, rng.chance(0.2), true,
                 rng.spread(50, 10 * MS), 0.1, diskBase(slow, timeout, rng), p.linkQueue(), rng.spread(5 * MS, 200 * MS),
                 (int) rng.spread(1, 10), 1_500, turn * rng.between(10, 20), rng.between(turn / 3, turn), faults,
                 Steering.leadersInTurn(rng), p.healTime(), false);
@@ -107,7 +108,7 @@ record Plan(int peers, int quorum, boolean keepData, boolean fsync, Settings set
         Settings settings = new Settings("sim", new GroupOptions(1, "id", interval, timeout), Priority.ID, election,
                 rng.spread(100, 400), List.of());
         long apart = (timeout + 2 * election) * MS;
-        return new Plan(peers, 1, true, rng.chance(0.3), settings, 20 * MS, false, true, rng.spread(50, 20 * MS), 0.1,
+        return new Plan(peers, 1, true, rng.chance(0.7), settings, 20 * MS, false, true, rng.spread(50, 20 * MS), 0.1,
                 rng.spread(50, 20 * MS), p.linkQueue(), apart / rng.between(3, 30), (int) rng.between(1, 3), 1_500,
                 6 * peers * apart, 2 * peers * apart, Map.of(Fault.FALLS_APART, 1), List.of(), p.healTime(), false);
     }
@@ -139,7 +140,7 @@ record Plan(int peers, int quorum, boolean keepData, boolean fsync, Settings set
             faults.put(Fault.CRASH_UNFORCED_LOST, 10);
             faults.put(Fault.EVERYBODY_CRASHES, 3);
         }
-        return new Plan(p.peers, quorum, p.keepData, !beyond && p.fsync, settings, p.tick, p.newPortAtStart,
+        return new Plan(p.peers, quorum, p.keepData, !beyond && p.honoursFlushes, settings, p.tick, p.newPortAtStart,
                 p.startTogether, p.baseDelay, p.datagramLoss, p.diskBase, p.linkQueue, p.feedGap, p.feedBatch,
                 p.maxReadings, p.faultTime, p.faultGap, faults, p.steering, p.healTime, beyond);
     }
@@ -149,7 +150,7 @@ record Plan(int peers, int quorum, boolean keepData, boolean fsync, Settings set
         int peers = rng.chance(0.08) ? (int) rng.between(1, 2) : (int) rng.between(3, rng.chance(0.3) ? 7 : 5);
         int quorum = rng.chance(0.5) ? 1 : rng.chance(0.9) ? peers / 2 + 1 : peers;
         boolean keepData = rng.chance(quorum > 1 ? 0.8 : 0.5);
-        boolean fsync = rng.chance(0.4);
+        boolean honoursFlushes = rng.chance(0.7);
         long interval = rng.chance(0.15) ? 5_000 : rng.spread(100, 1_500);
         long timeout = interval * rng.between(3, 5);
         long election = rng.chance(0.15) ? 5_000 : rng.spread(300, 2_000);
@@ -157,7 +158,7 @@ record Plan(int peers, int quorum, boolean keepData, boolean fsync, Settings set
         Settings settings = new Settings("sim", new GroupOptions(quorum, "id", interval, timeout), Priority.ID, election,
                 join, List.of());
         long faultTime = (timeout + 2 * election + 2 * join) * MS * rng.between(2, 4);
-        return new Plan(peers, quorum, keepData, fsync, settings, rng.between(20, 50) * MS, rng.chance(0.3),
+        return new Plan(peers, quorum, keepData, honoursFlushes, settings, rng.between(20, 50) * MS, rng.chance(0.3),
                 rng.chance(0.5), rng.spread(50, 20 * MS), rng.chance(0.3) ? 0 : rng.between(0, 50) / 100.0,
                 rng.spread(50, 30 * MS), rng.chance(0.2) ? (int) rng.between(20, 100) : 5_000,
                 rng.spread(5 * MS, 500 * MS), (int) rng.spread(1, 30), (int) rng.spread(100, 3_000), faultTime,
@@ -222,7 +223,7 @@ record Plan(int peers, int quorum, boolean keepData, boolean fsync, Settings set
 
     /** As the command line would say it. */
     String describe() {
-        return "peers=" + peers + " quorum=" + quorum + " keepData=" + keepData + " fsync=" + fsync
+        return "peers=" + peers + " quorum=" + quorum + " keepData=" + keepData + " honoursFlushes=" + honoursFlushes
                 + (beyond ? " beyond" : "") + (trims() ? " keep-for=" + settings.options().keepForMs() + "ms" : "") + " heartbeat="
                 + settings.heartbeatIntervalMs() + "/" + settings.heartbeatTimeoutMs() + "ms election="
                 + settings.electionTimeoutMs() + "ms join=" + settings.joinTimeoutMs() + "ms delay=" + baseDelay

@@ -190,13 +190,14 @@ final class RepairAudit {
         BitSet survivors = found.readings();
         int[] lost = IntStream.rangeClosed(known.trimmed() + 1, (int) Math.min(host.shown(), known.written()))
                 .filter(seq -> !survivors.get(sim.ledger.whole(known.at(seq))) && !sim.ledger.hasLeft(known.at(seq))).toArray();
-        if (lost.length == 0 || has(host, Damage.CSV_FILE) || host.mayHaveLostTail()) {
+        boolean mayHaveLostFlushedRows = host.mayHaveLostTail() && !sim.plan.honoursFlushes();
+        if (lost.length == 0 || has(host, Damage.CSV_FILE) || mayHaveLostFlushedRows) {
             return;
         }
         // A hole that reaches beyond the CSV rows cannot be filled, so the journal ends there.
         boolean isTail = of(host).saw(files -> files.isBrokenAfter(host.shown()));
         boolean tailIsNeverRestored = of(host).saw(files -> !files.allowsRestoredTail());
-        boolean looksLikePowerFailure = !sim.plan.fsync() && history != History.NONE && !spanAMinute(known, IntStream.of(lost));
+        boolean looksLikePowerFailure = history != History.NONE && !spanAMinute(known, IntStream.of(lost));
         boolean isSkipped = lost.length == 1 && of(host).startups.size() > 1; // After a kill, nothing shows that the end was torn.
         require(isTail && (tailIsNeverRestored || looksLikePowerFailure || isSkipped), "G12-repair",
                 host + " loses " + lost.length + " rows from " + lost[0] + " on, although its CSV files have them");

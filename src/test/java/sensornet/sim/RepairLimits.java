@@ -66,7 +66,7 @@ final class RepairLimits {
 
     /** A startup was killed before it had flushed the journal's truncation, and a power failure has undone that truncation. */
     private boolean isUndoneTruncation(Violation violation) {
-        return violation.invariant().equals(HOLE_RETURNS) && !sim.plan.fsync()
+        return violation.invariant().equals(HOLE_RETURNS) && !sim.plan.honoursFlushes()
                 && withKilledRepair.stream().anyMatch(SimHost::mayHaveLostTail);
     }
 

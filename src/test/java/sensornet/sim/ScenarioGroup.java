@@ -84,10 +84,10 @@ final class ScenarioGroup {
         return new ScenarioGroup(plan(settings, 500, 300, names), List.of(names), null);
     }
 
-    /** The product's times and default mode, with {@code --keep-data} but without {@code --fsync}. */
-    static ScenarioGroup withoutFsync(String... names) {
+    /** The product's times and default mode, with {@code --keep-data} and disks that ignore flushes. */
+    static ScenarioGroup ignoringFlushes(String... names) {
         Settings settings = new Settings("sim", new GroupOptions(1, "id", 5_000, 20_000), Priority.ID, 5_000, 2_000, List.of());
-        return new ScenarioGroup(plan(settings, 500, 300, names).withoutFsync(), List.of(names), null);
+        return new ScenarioGroup(plan(settings, 500, 300, names).ignoringFlushes(), List.of(names), null);
     }
 
     /** The same times on a network that carries no datagrams. All have these peers as seeds. */
@@ -193,7 +193,7 @@ final class ScenarioGroup {
         guarded(() -> host(which).crash(Fault.CRASH_ALL_LOST));
     }
 
-    /** The whole host is gone, without a word to anybody. What was acknowledged is on its disk (--fsync). */
+    /** The whole host is gone, without a word to anybody. What was acknowledged is on its disk. */
     void powerCut(String which) {
         guarded(() -> host(which).crash(Fault.CRASH_UNFORCED_LOST));
     }

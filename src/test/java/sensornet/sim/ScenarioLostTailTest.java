@@ -232,7 +232,7 @@ class ScenarioLostTailTest {
 
     private void assertReadingSurvivesTheSourcesFailure(Cause theCause) {
         cause = theCause;
-        group = ScenarioGroup.withoutFsync("C", "W", "A", "B", "D").withNineRows("W", "C", "A", "B");
+        group = ScenarioGroup.ignoringFlushes("C", "W", "A", "B", "D").withNineRows("W", "C", "A", "B");
         cLeadsAfterLosingItsTail();
         bGetsALaterTagWithoutTheFirstReadingOfC();
 
@@ -283,7 +283,7 @@ class ScenarioLostTailTest {
     }
 
     private void begin(String... hosts) {
-        group = ScenarioGroup.withoutFsync(hosts).withNineRows(hosts);
+        group = ScenarioGroup.ignoringFlushes(hosts).withNineRows(hosts);
     }
 
     private byte[] journalOf(String host) {

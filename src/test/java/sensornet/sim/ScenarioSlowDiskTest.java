@@ -15,9 +15,9 @@ class ScenarioSlowDiskTest {
     private static final long BOUND_MS = 190_000;
 
     @ParameterizedTest
-    @CsvSource({"false, 1400", "false, 3000", "true, 3000"})
-    void slowHostThatLosesAMergeRejoinsAtItsFirstAttempt(boolean fsync, long flushMs) {
-        ScenarioGroup group = fsync ? ScenarioGroup.withProductTimes(1, "A", "B", "S") : ScenarioGroup.withoutFsync("A", "B", "S");
+    @ValueSource(longs = {1_400, FLUSH_MS})
+    void slowHostThatLosesAMergeRejoinsAtItsFirstAttempt(long flushMs) {
+        ScenarioGroup group = ScenarioGroup.withProductTimes(1, "A", "B", "S");
         group.besideALongerHistory("A", "S");
         group.host("S").slowFlushes(flushMs);
         group.heal();

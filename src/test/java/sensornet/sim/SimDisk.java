@@ -33,11 +33,12 @@ interface SimDisk {
     }
 
     /**
+     * @param honoursFlushes see {@link Plan#honoursFlushes}
      * @param longHistory whether old entries are sealed within a run, as if there were very many
      * @param nanos of the simulated time
      * @param clock milliseconds since 1970, as the host has them
      */
-    OpenStore store(boolean keepData, boolean fsync, boolean longHistory, LongSupplier nanos, LongSupplier clock);
+    OpenStore store(boolean keepData, boolean honoursFlushes, boolean longHistory, LongSupplier nanos, LongSupplier clock);
 
     /** After that many further changes nothing reaches the disk any more: the process dies there. */
     void stopAfter(long changes);

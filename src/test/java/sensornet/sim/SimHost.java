@@ -205,7 +205,7 @@ final class SimHost {
         }
         sim.invariants.repairs.beforeStartup(this);
         try {
-            SimDisk.OpenStore store = disk.store(sim.plan.keepData(), sim.plan.fsync(), sim.longHistory, () -> sim.clock.now() * 1_000,
+            SimDisk.OpenStore store = disk.store(sim.plan.keepData(), sim.plan.honoursFlushes(), sim.longHistory, () -> sim.clock.now() * 1_000,
                     () -> sim.time.of(this));
             Recovered found = store.open();
             compareWithDisk(store, found);
@@ -319,11 +319,11 @@ final class SimHost {
         }
         if (kind == Fault.CRASH_UNFORCED_LOST) {
             powered = false;
-            unforcedLost |= !sim.plan.fsync();
+            unforcedLost |= !sim.plan.honoursFlushes();
             disk.crash(MemoryDisk.Loss.UNFORCED, sim.faultRng);
             journal.powerCut();
             tailUncertain = true;
-            if (!sim.plan.fsync()) {
+            if (!sim.plan.honoursFlushes()) {
                 losses++;
             }
         } else if (kind == Fault.CRASH_ALL_LOST) {
@@ -381,7 +381,7 @@ final class SimHost {
         for (int seq = journal.written() + 1; seq <= journal.last(); seq++) {
             everHeld.set(journal.at(seq));
         }
-        journal.wrote(sim.plan.fsync());
+        journal.wrote(sim.plan.honoursFlushes());
     }
 
     /** Rows in the CSV files when the last process ended. */

@@ -131,11 +131,11 @@ final class SimStore {
         schedule();
     }
 
-    /** With {@code --fsync}, rows come out before the batch that commits them. They count as shown even if the process dies in that batch. */
+    /** Rows come out before the batch that commits them. They count as shown even if the process dies in that batch. */
     private void deliverAhead(int operations) throws IOException {
         JournalModel journal = peer.host().journal();
         boolean withinBatch = journal.synced() < journal.last(); // a steered crash goes on with the batch that it has interrupted
-        if (!sim.plan.fsync() || withinBatch) {
+        if (withinBatch) {
             return;
         }
         List<Queued> batch = queue.stream().limit(operations).toList();

@@ -132,12 +132,9 @@ public final class SteppedGroup {
         }
     }
 
-    /** With a majority as the quorum, G7 allows no host to lose unflushed data. Such a power failure becomes a kill. */
     private void failPower(SimHost host) {
         if (host.running()) {
-            boolean isAllowed = sim.plan.fsync() || !sim.plan.strict();
-            hasLostData |= isAllowed && !sim.plan.fsync();
-            host.crash(isAllowed ? Fault.CRASH_UNFORCED_LOST : Fault.CRASH);
+            host.crash(Fault.CRASH_UNFORCED_LOST);
         }
     }
 

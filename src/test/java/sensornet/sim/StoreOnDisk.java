@@ -47,8 +47,8 @@ final class StoreOnDisk implements SimDisk {
     }
 
     @Override
-    public OpenStore store(boolean keepData, boolean fsync, boolean longHistory, LongSupplier nanos, LongSupplier clock) {
-        Store store = new Store(disk, keepData, fsync, nanos, clock, null, longHistory ? SEALED : 8 << 20);
+    public OpenStore store(boolean keepData, boolean honoursFlushes, boolean longHistory, LongSupplier nanos, LongSupplier clock) {
+        Store store = new Store(disk, keepData, nanos, clock, null, longHistory ? SEALED : 8 << 20);
         store.onDamage(what -> findings++);
         newest = store;
         return new OpenStore() {
@@ -69,7 +69,11 @@ final class StoreOnDisk implements SimDisk {
 
             @Override
             public void sync() throws IOException {
-                store.sync();
+                if (honoursFlushes) {
+                    store.sync();
+                } else {
+                    disk.withIgnoredFlushes(store::sync);
+                }
             }
 
             @Override

@@ -53,7 +53,7 @@ class CheckedDiskTest {
 
     private void open(Duration beforeWalk, int sealed) throws IOException {
         disk = new CheckedDisk(new RealDisk(dir), dir, nanos::get);
-        store = new Store(disk, true, false, nanos::get, () -> 0, null, sealed);
+        store = new Store(disk, true, nanos::get, () -> 0, null, sealed);
         boolean isNew = store.open(0).log().last() == 0;
         disk.start(beforeWalk);
         if (isNew) {

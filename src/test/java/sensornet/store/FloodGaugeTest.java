@@ -32,7 +32,7 @@ class FloodGaugeTest {
     @Test
     @Tag("long")
     void oldEntriesAreSealedWhenTheFloodIsOverAndNobodyCopiesThem() throws IOException {
-        StoreFixture f = new StoreFixture(new MemoryDisk(), false, 1 << 20);
+        StoreFixture f = new StoreFixture(new MemoryDisk(), 1 << 20);
         f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         for (int n = 1; n < FloodGauge.ENTRIES; n += 500) {
             f.append(n, StoreFixture.run(StoreFixture.A, n, n + 499));

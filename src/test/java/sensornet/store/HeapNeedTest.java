@@ -19,7 +19,7 @@ class HeapNeedTest {
 
     @Test
     void startupWithTooManySensorsFailsAndNamesTheRequiredHeapSize() {
-        String line = assertThrows(IOException.class, () -> Stores.on(with(1L << 30), true, false).open(0)).getMessage();
+        String line = assertThrows(IOException.class, () -> Stores.on(with(1L << 30), true).open(0)).getMessage();
         assertTrue(line.contains("start with java -Xmx"), line);
         line = assertThrows(IOException.class, () -> HeapNeed.check(with(192_000), 64 << 20)).getMessage();
         assertTrue(line.contains("192000 sensors") && line.contains("-Xmx375m"), line);

@@ -46,7 +46,7 @@ class HeldFilesTest {
     }
 
     private void start() throws IOException {
-        store = new Store(new RealDisk(dir), true, false, () -> nanos, () -> 0, null);
+        store = new Store(new RealDisk(dir), true, () -> nanos, () -> 0, null);
         store.open(0);
     }
 

@@ -36,7 +36,7 @@ class JournalFollowerTest {
 
     @BeforeEach
     void open() throws IOException {
-        store = new Store(new RealDisk(dir), true, false, () -> nanos, System::currentTimeMillis, null, 2_000);
+        store = new Store(new RealDisk(dir), true, () -> nanos, System::currentTimeMillis, null, 2_000);
         store.open(0);
         store.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)), events);
     }
@@ -133,7 +133,7 @@ class JournalFollowerTest {
     @Test
     void aNumberFarInsideALongFileIsFoundByHalving() throws IOException {
         store.close();
-        store = new Store(new RealDisk(dir), true, false, () -> nanos, System::currentTimeMillis, null, SealedPart.SIZE);
+        store = new Store(new RealDisk(dir), true, () -> nanos, System::currentTimeMillis, null, SealedPart.SIZE);
         store.open(0);
         findsAnyNumber();
         assertEquals(List.of(), SealedFiles.among(new RealDisk(dir).list()));

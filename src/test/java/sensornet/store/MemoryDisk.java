@@ -31,6 +31,10 @@ public class MemoryDisk implements Disk {
         ALL
     }
 
+    public interface Work {
+        void run() throws IOException;
+    }
+
     private interface Undo {
         void run();
     }
@@ -100,6 +104,7 @@ public class MemoryDisk implements Disk {
     private long changesLeft = Long.MAX_VALUE;
     private boolean failReads;
     private boolean failWrites;
+    private boolean ignoresFlushes;
     private long changes;
     private long flushes;
     private int openFiles;
@@ -179,6 +184,16 @@ public class MemoryDisk implements Disk {
     /** After this many further changes (appends, truncations, names, forces) everything fails, until the crash. */
     public void stopAfter(long furtherChanges) {
         changesLeft = furtherChanges;
+    }
+
+    /** Runs the work as on a cheap card, which reports the flush of a file as done and keeps the data in its cache. */
+    public void withIgnoredFlushes(Work work) throws IOException {
+        ignoresFlushes = true;
+        try {
+            work.run();
+        } finally {
+            ignoresFlushes = false;
+        }
     }
 
     public void failReads(boolean fail) {
@@ -482,6 +497,9 @@ public class MemoryDisk implements Disk {
         @Override
         public void force() throws IOException {
             check();
+            if (ignoresFlushes) {
+                return;
+            }
             change();
             flushes++;
             node.force();

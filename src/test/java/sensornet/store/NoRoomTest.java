@@ -57,7 +57,7 @@ class NoRoomTest {
     private final StoreFixture f;
 
     NoRoomTest() throws IOException {
-        f = new StoreFixture(disk, false, 1 << 20);
+        f = new StoreFixture(disk, 1 << 20);
         f.execute(new StoreOp.Mark(mark(1, 1)));
         f.append(1, run(A, 1, ROWS));
         f.commit(ROWS);
@@ -152,7 +152,7 @@ class NoRoomTest {
     @Test
     void theJournalGivesItsRoomBackToo() throws IOException {
         SmallDisk small = new SmallDisk();
-        StoreFixture g = new StoreFixture(small, false, 4_000);
+        StoreFixture g = new StoreFixture(small, 4_000);
         g.execute(new StoreOp.Mark(mark(1, 1)));
         for (int n = 1; n <= 600; n += 5) {
             small.leave(n < 400 ? 1 << 30 : 3_000);
@@ -201,7 +201,7 @@ class NoRoomTest {
         assertTrue(f.csv("s1").startsWith(StoreFixture.HEADER + "701,"));
     }
 
-    /** The power failed without {@code --fsync}, and the CSV file was ahead of the journal. */
+    /** The power failed on a disk that ignores flushes, and the CSV file was ahead of the journal. */
     @Test
     void withRowsThatTheJournalDoesNotHave() throws IOException {
         trim();
@@ -231,7 +231,7 @@ class NoRoomTest {
     void theJournalIsNotCompressedWhenThatWouldFillTheDisk() throws IOException {
         for (int free = 20_000; free < 100_000; free += 3_000) {
             SmallDisk small = new SmallDisk();
-            StoreFixture g = new StoreFixture(small, false, 20_000);
+            StoreFixture g = new StoreFixture(small, 20_000);
             g.execute(new StoreOp.Mark(mark(1, 1)));
             g.append(1, run(A, 1, 500));
             g.commit(500);

@@ -52,7 +52,7 @@ class OpenFileLimitTest {
                 return limit;
             }
         };
-        StoreFixture f = new StoreFixture(disk, false, Integer.MAX_VALUE);
+        StoreFixture f = new StoreFixture(disk, Integer.MAX_VALUE);
         List<String> payloads = new ArrayList<>();
         for (int turn = 0; turn < 4; turn++) {
             for (int s = 0; s < sensors; s++) {

@@ -44,7 +44,7 @@ class PowerCutTest {
 
     /** Three sensors take turns, so {@code s1.csv} has the rows 1, 4, 7 and so on. Their clocks are two hours apart. */
     private void record(int quorum, Duration step) throws IOException {
-        f = new StoreFixture(new MemoryDisk(), false, 1 << 20);
+        f = new StoreFixture(new MemoryDisk(), 1 << 20);
         f.execute(new StoreOp.Promised(mark(1, 1).id(), History.FULL, quorum));
         f.execute(new StoreOp.Mark(mark(1, 1)));
         for (int n = 1; n <= ROWS; n++) {
@@ -238,7 +238,7 @@ class PowerCutTest {
             }
         };
         full.restore(f.disk.backup());
-        f = new StoreFixture(full, false, 1 << 20);
+        f = new StoreFixture(full, 1 << 20);
         assertEquals(List.of("56", "57", "59", "60"), full.list().stream().filter(name -> name.startsWith("orphaned-rows-"))
                 .flatMap(name -> f.text(name).lines().skip(1)).map(row -> row.split(",")[0]).sorted().toList());
     }
@@ -264,22 +264,15 @@ class PowerCutTest {
     }
 
     @Test
-    void rowsOfTheLastSecondsAreRestoredWithFsync() throws IOException {
-        record(1, Duration.ofSeconds(1));
-        endJournalAfter(30);
-        assertEquals(ROWS, new StoreFixture(f.disk, true, 1 << 20).recovered.log().last());
-    }
-
-    @Test
     @Tag("long")
-    void rowsWithAStuckClockAreRestoredIfTheyExceedWhatTheJournalLeavesUnflushed() throws IOException {
-        f = new StoreFixture(new MemoryDisk(), false, 64 << 20);
+    void rowsWithAStuckClockAreRestoredIfTheyExceedWhatAPowerFailureCanTake() throws IOException {
+        f = new StoreFixture(new MemoryDisk(), 64 << 20);
         f.execute(new StoreOp.Promised(mark(1, 1).id(), History.FULL, 1));
         f.execute(new StoreOp.Mark(mark(1, 1)));
         String payload = "DATA|s0|2026-01-01T00:00:00Z|1.50||1013.25";
         String[] thousand = Collections.nCopies(1_000, payload).toArray(String[]::new);
         long last = 0;
-        for (; (last - 1_000) * payload.length() <= JournalForcer.LARGEST_LOSS_BYTES; last += 1_000) {
+        for (; (last - 1_000) * payload.length() <= Store.LARGEST_LOSS_BYTES; last += 1_000) {
             f.append(last + 1, run(A, last + 1, thousand));
         }
         f.commit(last);

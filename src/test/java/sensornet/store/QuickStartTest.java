@@ -57,7 +57,7 @@ class QuickStartTest {
         close();
         memory.reset();
         disk = new CheckedDisk(memory, dir, () -> nanos);
-        store = new Store(disk, true, false, () -> nanos, () -> 0, null, SEALED);
+        store = new Store(disk, true, () -> nanos, () -> 0, null, SEALED);
         store.onDamage(told::add);
         Recovered recovered = store.open(0);
         disk.start(Duration.ofDays(1));
@@ -227,7 +227,7 @@ class QuickStartTest {
                 memory.rot(SUMS, saved);
             }
             default -> {
-                store = new Store(memory, true, false, () -> nanos, () -> 0, null, SEALED);
+                store = new Store(memory, true, () -> nanos, () -> 0, null, SEALED);
                 store.open(0);
                 add(700, 1, "");
             }
@@ -241,13 +241,13 @@ class QuickStartTest {
 
     @Test
     void checkOfALargeJournalIsDeferredAfterStartup() throws IOException {
-        Store plain = new Store(memory, true, false, () -> nanos, () -> 0, null, 1 << 20);
+        Store plain = new Store(memory, true, () -> nanos, () -> 0, null, 1 << 20);
         plain.open(0);
         store = plain;
         starts = 1;
         add(500_100, 1, "");
         letAMinutePass();
-        store = new Store(memory, true, false, () -> nanos, () -> 0, null, 1 << 20);
+        store = new Store(memory, true, () -> nanos, () -> 0, null, 1 << 20);
         store.open(0);
         assertFalse(Stores.hasBacklog(store));
         nanos += Store.START_REST.toNanos();
@@ -277,7 +277,7 @@ class QuickStartTest {
             }
             MemoryDisk copy = new MemoryDisk();
             copy.restore(memory.backup());
-            Recovered expected = new Store(copy, true, false, () -> nanos, () -> 0, null, SEALED).open(0);
+            Recovered expected = new Store(copy, true, () -> nanos, () -> 0, null, SEALED).open(0);
             assertEquals(expected, start());
             readAllAndRepair();
             assertEquals(csvFiles(copy), csvFiles(memory));

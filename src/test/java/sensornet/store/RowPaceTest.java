@@ -24,7 +24,7 @@ class RowPaceTest {
 
     @Test
     void deferredRowsAreWrittenAfterTheMaximumDelayAndAtShutdown() throws Exception {
-        StoreFixture f = new StoreFixture(new MemoryDisk(), false, 1 << 20);
+        StoreFixture f = new StoreFixture(new MemoryDisk(), 1 << 20);
         f.append(1, StoreFixture.run(StoreFixture.A, 1, RowPace.BATCH_THRESHOLD + 3));
         AtomicLong nanos = new AtomicLong();
         StoreThread thread = new StoreThread(f.store, f.events, nanos::get);
@@ -46,7 +46,7 @@ class RowPaceTest {
         AtomicInteger batches = new AtomicInteger();
         thread.onDelivered(batches::incrementAndGet);
         thread.offer(new StoreOp.Commit(upTo));
-        thread.flush(false);
+        thread.flush();
         await("the batch", () -> batches.get() > 0);
         return thread.deliveredUpTo();
     }

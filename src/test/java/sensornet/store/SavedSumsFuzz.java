@@ -24,7 +24,7 @@ public final class SavedSumsFuzz {
     }
 
     private static Store start(MemoryDisk disk) throws IOException {
-        Store store = new Store(new CheckedDisk(disk, Path.of("unused"), () -> 0), true, false, () -> 0, () -> 0, null, 20_000);
+        Store store = new Store(new CheckedDisk(disk, Path.of("unused"), () -> 0), true, () -> 0, () -> 0, null, 20_000);
         store.open(0);
         return store;
     }

@@ -141,7 +141,7 @@ class ScatteredDamageTest {
         copy.restore(memory.backup());
         copy.remove("checked");
         try {
-            new Store(copy, true, false, () -> nanos, () -> 0, null, SEALED).open(0);
+            new Store(copy, true, () -> nanos, () -> 0, null, SEALED).open(0);
             return sound.equals(rows(copy));
         } catch (IOException e) {
             return false;
@@ -151,7 +151,7 @@ class ScatteredDamageTest {
     private void start(Disk below) throws IOException {
         stop();
         disk = new CheckedDisk(below, dir, () -> nanos);
-        store = new Store(disk, true, false, () -> nanos, () -> 0, null, SEALED);
+        store = new Store(disk, true, () -> nanos, () -> 0, null, SEALED);
         store.open(0);
         disk.start(Duration.ofDays(1));
     }

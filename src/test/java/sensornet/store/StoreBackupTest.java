@@ -55,7 +55,7 @@ class StoreBackupTest {
                 copy(name, copy);
             }
         }
-        StoreFixture restored = new StoreFixture(copy, false);
+        StoreFixture restored = new StoreFixture(copy);
         long before = restored.recovered.log().trimmed();
         long last = Math.min(restored.recovered.log().last(), restored.recovered.proven());
         assertTrue(last >= atLeast && last <= payloads.size(), "last " + last + " of " + atLeast + ".." + payloads.size());

@@ -74,7 +74,7 @@ class StoreCatchUpTest {
     }
 
     private static StoreFixture emptyStore() throws IOException {
-        StoreFixture fixture = new StoreFixture(new MemoryDisk(), false, SealedPart.SIZE);
+        StoreFixture fixture = new StoreFixture(new MemoryDisk(), SealedPart.SIZE);
         fixture.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         return fixture;
     }

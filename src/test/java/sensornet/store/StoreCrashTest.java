@@ -103,26 +103,26 @@ class StoreCrashTest {
     private boolean adopting;
 
     @ParameterizedTest
-    @CsvSource({"NONE, false", "NONE, true", "UNFORCED, true", "UNFORCED, false"})
-    void nothingStoredIsLostWhereverTheCrashHappens(MemoryDisk.Loss loss, boolean fsync) throws IOException {
+    @CsvSource({"NONE, true", "UNFORCED, true", "UNFORCED, false"})
+    void nothingStoredIsLostWhereverTheCrashHappens(MemoryDisk.Loss loss, boolean honoursFlushes) throws IOException {
         String only = System.getProperty("store.seed");
         for (int seed = 0; seed < SEEDS; seed++) {
             if (only == null || seed == Integer.parseInt(only)) {
                 StoreCrashTest fresh = new StoreCrashTest();
                 try {
-                    fresh.runSeed(seed, loss, fsync);
+                    fresh.runSeed(seed, loss, honoursFlushes);
                 } catch (IOException | RuntimeException | AssertionError e) {
                     e.printStackTrace();
-                    throw new AssertionError("seed " + seed + " " + loss + " fsync=" + fsync, e);
+                    throw new AssertionError("seed " + seed + " " + loss + " honoursFlushes=" + honoursFlushes, e);
                 }
             }
         }
     }
 
-    private void runSeed(int seed, MemoryDisk.Loss loss, boolean fsync) throws IOException {
+    private void runSeed(int seed, MemoryDisk.Loss loss, boolean honoursFlushes) throws IOException {
         random = new Random(seed);
-        syncStores = fsync || loss == MemoryDisk.Loss.NONE;
-        f = new StoreFixture(new MemoryDisk().followWindows(seed % 2 == 0), fsync, 50 + 50 * random.nextInt(8));
+        syncStores = honoursFlushes;
+        f = new StoreFixture(new MemoryDisk().followWindows(seed % 2 == 0), 50 + 50 * random.nextInt(8));
         f.execute(new StoreOp.Mark(StoreFixture.mark(++model.epoch, 1)));
         firstView = 1;
         for (int crash = 0; crash < 8; crash++) {
@@ -162,12 +162,14 @@ class StoreCrashTest {
                 f.execute(new StoreOp.Commit(model.committed));
             }
             case 7, 8 -> {
-                f.store.sync();
-                if (syncStores) {
+                if (!syncStores) {
+                    f.disk.withIgnoredFlushes(f.store::sync);
+                } else {
+                    f.store.sync();
                     model.stored = last;
                     model.storedCommitted = model.committed;
                 }
-                if (f.fsync && random.nextBoolean()) {
+                if (random.nextBoolean()) {
                     model.committed = Math.max(model.committed, random.nextInt(last + 1));
                     f.store.deliverAhead(List.of(new StoreOp.Commit(model.committed)), 1 + random.nextInt(10));
                     return;

@@ -38,7 +38,6 @@ public final class StoreFixture {
     }
 
     public final MemoryDisk disk;
-    final boolean fsync;
     private final int sealed;
     public long nanos;
     public long millis;
@@ -51,24 +50,23 @@ public final class StoreFixture {
     public Recovered recovered;
 
     public StoreFixture() throws IOException {
-        this(new MemoryDisk(), false);
+        this(new MemoryDisk());
     }
 
-    public StoreFixture(MemoryDisk disk, boolean fsync) throws IOException {
-        this(disk, fsync, 2_000);
+    public StoreFixture(MemoryDisk disk) throws IOException {
+        this(disk, 2_000);
     }
 
     /** @param sealed how many bytes of the journal become one sealed file */
-    public StoreFixture(MemoryDisk disk, boolean fsync, int sealed) throws IOException {
+    public StoreFixture(MemoryDisk disk, int sealed) throws IOException {
         this.disk = disk;
-        this.fsync = fsync;
         this.sealed = sealed;
         reopen();
     }
 
     /** Without closing: as if the process had been killed. */
     public Recovered reopen() throws IOException {
-        store = new Store(disk, true, fsync, () -> nanos, () -> millis, null, sealed);
+        store = new Store(disk, true, () -> nanos, () -> millis, null, sealed);
         store.onDamage(told::add);
         recovered = store.open(keepForMs);
         return recovered;

@@ -34,7 +34,7 @@ class StorePaceTest {
                 pieces.incrementAndGet();
                 return Long.MAX_VALUE;
             }
-        }, false);
+        });
         f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         for (int n = 1; n <= OLD; n++) {
             f.execute(append(n));
@@ -44,7 +44,7 @@ class StorePaceTest {
 
     private static void bring(StoreThread thread, StoreOp... ops) {
         List.of(ops).forEach(thread::offer);
-        thread.flush(false);
+        thread.flush();
     }
 
     @Test
@@ -108,7 +108,7 @@ class StorePaceTest {
 
     @Test
     void theStoreLooksAtItsDirectoryAfterSixteenBlocksAndBeforeItNamesAFile() throws Exception {
-        StoreFixture f = new StoreFixture(new MemoryDisk(), false, 20 * 64 * 1024);
+        StoreFixture f = new StoreFixture(new MemoryDisk(), 20 * 64 * 1024);
         f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         for (int n = 1; n < 40_000; n += 10) {
             f.append(n, StoreFixture.run(StoreFixture.A, n, n + 9));
@@ -151,7 +151,7 @@ class StorePaceTest {
         StoreFixture f = withOldEntries();
         StoreThread thread = new StoreThread(f.store, f.events, passed::get); // not started
         thread.offer(new StoreOp.Commit(OLD));
-        thread.flush(true);
+        thread.flush();
         assertEquals(OLD, thread.deliveredUpTo());
         assertEquals(0, pieces.get());
         assertFalse(thread.idle());
@@ -159,7 +159,7 @@ class StorePaceTest {
 
     @Test
     void theNextBatchWaitsForNoCommit() throws Exception {
-        StoreFixture f = new StoreFixture(new MemoryDisk(), true);
+        StoreFixture f = new StoreFixture();
         try (StoreThread thread = new StoreThread(f.store, f.events, () -> MS * f.disk.changes())) {
             thread.start();
             bring(thread, append(1));

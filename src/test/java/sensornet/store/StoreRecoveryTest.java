@@ -299,7 +299,7 @@ class StoreRecoveryTest {
     void journalKeepsAViewMarkAfterTheCutWhereverThePowerFails() throws IOException {
         boolean finished = false;
         for (int changes = 0; !finished; changes++) {
-            StoreFixture cut = new StoreFixture(new MemoryDisk(), true);
+            StoreFixture cut = new StoreFixture();
             cut.execute(new StoreOp.Mark(mark(1, 1)));
             cut.append(1, run(A, 1, 4));
             cut.execute(new StoreOp.Mark(mark(3, 5)));

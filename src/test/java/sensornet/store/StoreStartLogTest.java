@@ -22,13 +22,13 @@ class StoreStartLogTest {
     /** What that class logs at a start. */
     private List<String> start(boolean keepData, Class<?> logging) throws IOException {
         try (LogLines log = new LogLines(logging)) {
-            Stores.on(disk, keepData, false).open(0);
+            Stores.on(disk, keepData).open(0);
             return log.all();
         }
     }
 
     private StoreFixture inView() throws IOException {
-        StoreFixture f = new StoreFixture(disk, false);
+        StoreFixture f = new StoreFixture(disk);
         f.execute(new StoreOp.Promised(mark(1, 1).id(), History.FULL, 1));
         f.execute(new StoreOp.Mark(mark(1, 1)));
         return f;

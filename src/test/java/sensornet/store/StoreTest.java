@@ -110,7 +110,7 @@ class StoreTest {
         f.disk.put("lock", new byte[] {'1'});
         f.disk.put("sensor-ids", new byte[] {'1'});
         f.disk.remove(KeepMark.NAME); // as an earlier version left it
-        Store store = Stores.on(f.disk, false, false);
+        Store store = Stores.on(f.disk, false);
         assertEquals(0, store.open(0).log().last());
         assertEquals(List.of("journal", "lock", "sensor-ids"), f.disk.list());
     }
@@ -123,7 +123,7 @@ class StoreTest {
             disk.stopAfter(changes);
             StoreFixture f;
             try {
-                f = new StoreFixture(disk, true);
+                f = new StoreFixture(disk);
                 f.append(1, run(A, 1, 3));
                 f.commit(3);
             } catch (IOException stopped) {
@@ -133,7 +133,7 @@ class StoreTest {
             }
             disk.crash(new Random(changes), MemoryDisk.Loss.UNFORCED);
             Map<String, String> before = contents(disk);
-            Store store = Stores.on(disk, false, false);
+            Store store = Stores.on(disk, false);
             assertTrue(assertThrows(IOException.class, () -> store.open(0)).getMessage().contains("was used with --keep-data"));
             assertEquals(before, contents(disk));
             return;
@@ -346,7 +346,7 @@ class StoreTest {
     @Test
     @Tag("long")
     void historiesLongerThanTheMemoryAreDeliveredAndReadFromTheFile() throws IOException {
-        StoreFixture f = new StoreFixture(new MemoryDisk(), false, SealedPart.SIZE);
+        StoreFixture f = new StoreFixture(new MemoryDisk(), SealedPart.SIZE);
         int count = 120_000;
         for (int i = 1; i <= count; i += 500) {
             f.append(i, run(A, i, i + 499));
@@ -391,18 +391,15 @@ class StoreTest {
     }
 
     @Test
-    void aBatchIsWrittenOnceAndForcedOnceIfFsyncSaysSo() throws IOException {
-        for (boolean fsync : new boolean[] {true, false}) {
-            MemoryDisk disk = new MemoryDisk();
-            StoreFixture f = new StoreFixture(disk, fsync);
-            long before = disk.changes();
-            f.append(1, run(A, 1, 2));
-            f.append(3, run(A, 3, 4));
-            f.execute(new StoreOp.Commit(2));
-            assertEquals(before, disk.changes());
-            f.store.sync();
-            assertEquals(before + (fsync ? 2 : 1), disk.changes());
-        }
+    void aBatchIsWrittenOnceAndForcedOnce() throws IOException {
+        StoreFixture f = new StoreFixture();
+        long before = f.disk.changes();
+        f.append(1, run(A, 1, 2));
+        f.append(3, run(A, 3, 4));
+        f.execute(new StoreOp.Commit(2));
+        assertEquals(before, f.disk.changes());
+        f.store.sync();
+        assertEquals(before + 2, f.disk.changes());
     }
 
     @Test

@@ -36,25 +36,25 @@ class StoreThreadTest {
     void operationsAreAcknowledgedAndRowsAppearInRealFiles(@TempDir Path dir) throws Exception {
         RecordedEvents events = new RecordedEvents();
         try (DataDirectory directory = DataDirectory.lock(dir.resolve("data/a"))) {
-            Store store = Stores.on(directory.disk(), true, true);
+            Store store = Stores.on(directory.disk(), true);
             store.open(0);
             try (StoreThread thread = new StoreThread(store, events)) {
                 thread.start();
                 for (int n = 1; n <= 5000; n++) {
                     thread.offer(append(n));
                     thread.offer(new StoreOp.Commit(n));
-                    thread.flush(n % 2 == 0);
+                    thread.flush();
                 }
                 await("all stored", () -> events.stored == 10_000);
                 await("all delivered", () -> thread.deliveredUpTo() == 5000);
                 assertEquals(5001, Files.readAllLines(dir.resolve("data/a/s1.csv")).size());
                 await("idle", thread::idle);
                 thread.offer(new StoreOp.Cut(4000, null));
-                thread.flush(true);
+                thread.flush();
                 await("cut", () -> !events.cuts.isEmpty());
                 assertEquals(4001, Files.readAllLines(dir.resolve("data/a/s1.csv")).size());
             }
-            Store again = Stores.on(directory.disk(), true, true);
+            Store again = Stores.on(directory.disk(), true);
             assertEquals(4000, again.open(0).log().committed());
             again.close();
         }
@@ -62,54 +62,20 @@ class StoreThreadTest {
     }
 
     @Test
-    void oneLongOperationIsMuchToo() throws IOException {
-        StoreFixture f = new StoreFixture(new MemoryDisk(), false);
-        StoreThread thread = new StoreThread(f.store, f.events);
-        thread.offer(new StoreOp.Append(new Entries(1, StoreFixture.run(StoreFixture.A, 1, 1_000)), false));
-        thread.flush(true);
-        assertEquals(0, f.events.stored);
-        thread.start();
-        thread.close();
-        assertEquals(1, f.events.stored);
-    }
-
-    @Test
-    void aLittleIsWrittenByWhoeverBringsItAndMuchIsNot() throws IOException {
-        StoreFixture f = new StoreFixture(new MemoryDisk(), false);
-        StoreThread thread = new StoreThread(f.store, f.events); // not started: nobody else can have done it
-        thread.offer(append(1));
-        thread.offer(new StoreOp.Commit(1));
-        thread.flush(false);
-        assertEquals(0, f.events.stored, "a thread that must not wait for the disk");
-        thread.flush(true);
-        assertEquals(2, f.events.stored);
-        assertEquals(1, thread.deliveredUpTo());
-        assertTrue(thread.idle());
-        for (int n = 2; n <= 100; n++) {
-            thread.offer(append(n));
+    void batchWhoseFlushFailsIsNotAcknowledged() throws IOException {
+        StoreFixture f = new StoreFixture();
+        f.disk.stopAfter(1); // The write succeeds.
+        try (StoreThread thread = new StoreThread(f.store, f.events)) {
+            thread.offer(append(1));
+            thread.start();
         }
-        thread.flush(true);
-        assertEquals(2, f.events.stored, "too much");
-        thread.start();
-        thread.close();
-        assertEquals(101, f.events.stored);
-    }
-
-    @Test
-    void whatTheDiskIsForcedToIsLeftToItsThread() throws IOException {
-        StoreFixture f = new StoreFixture(new MemoryDisk(), true);
-        StoreThread thread = new StoreThread(f.store, f.events);
-        thread.offer(append(1));
-        thread.flush(true);
+        assertEquals(1, f.events.failures.size());
         assertEquals(0, f.events.stored);
-        thread.start();
-        thread.close();
-        assertEquals(1, f.events.stored);
     }
 
     /** Carries out one batch after two stored entries; returns the rows that stood in the file when the batch was acknowledged. */
     private static long rowsAhead(StoreOp... batch) throws IOException {
-        StoreFixture f = new StoreFixture(new MemoryDisk(), true);
+        StoreFixture f = new StoreFixture();
         f.append(1, StoreFixture.run(StoreFixture.A, 1, 2));
         f.finish();
         AtomicLong rows = new AtomicLong(-1);
@@ -149,7 +115,7 @@ class StoreThreadTest {
     @Test
     void closeFinishesWhatIsQueued() throws IOException {
         MemoryDisk disk = new MemoryDisk();
-        StoreFixture f = new StoreFixture(disk, false);
+        StoreFixture f = new StoreFixture(disk);
         StoreThread thread = new StoreThread(f.store, f.events);
         for (int n = 1; n <= 5_000; n++) {
             thread.offer(append(n));
@@ -198,13 +164,13 @@ class StoreThreadTest {
             thread.start();
             for (int n = 1; n <= 1000; n++) {
                 thread.offer(append(n));
-                thread.flush(n % 2 == 0);
+                thread.flush();
             }
             await("failure", () -> !f.events.failures.isEmpty());
             long stored = f.events.stored;
             assertTrue(stored < 1000);
             thread.offer(append(1001));
-            thread.flush(true);
+            thread.flush();
             thread.close();
             assertEquals(stored, f.events.stored);
             assertEquals(1, f.events.failures.size());
@@ -245,7 +211,7 @@ class StoreThreadTest {
         try (StoreThread thread = new StoreThread(f.store, f.events)) {
             thread.start();
             thread.offer(append(2));
-            thread.flush(false);
+            thread.flush();
             await("failure", () -> !f.events.failures.isEmpty());
             assertEquals(0, f.events.stored);
         }
@@ -267,15 +233,12 @@ class StoreThreadTest {
             thread.start();
             synchronized (disk) {
                 thread.offer(new StoreOp.Read(1, 0, 100, null));
-                thread.flush(true);
+                thread.flush();
                 await("busy", () -> !thread.idle());
                 long since = thread.lastProgressNanos();
                 await("no progress", () -> System.nanoTime() - since > 20_000_000);
                 assertFalse(thread.idle());
                 assertEquals(since, thread.lastProgressNanos());
-                thread.offer(append(1));
-                thread.flush(true);
-                assertEquals(0, slow.stored, "only one thread at a time works on the files");
             }
             await("idle", thread::idle);
         }
@@ -284,7 +247,7 @@ class StoreThreadTest {
     /** As the next test, but the store looks at its files before it writes again. */
     @Test
     void aJournalThatWasWrittenIntoIsNotCalledDamagedByALook(@TempDir Path dir) throws Exception {
-        Store store = Stores.on(new RealDisk(dir), true, false);
+        Store store = Stores.on(new RealDisk(dir), true);
         store.open(0);
         store.execute(append(1), new RecordedEvents());
         store.sync();
@@ -297,16 +260,16 @@ class StoreThreadTest {
     @Test
     void aJournalThatWasWrittenIntoIsNotCalledAFailureOfTheDisk(@TempDir Path dir) throws Exception {
         RecordedEvents events = new RecordedEvents();
-        Store store = Stores.on(new RealDisk(dir), true, false);
+        Store store = Stores.on(new RealDisk(dir), true);
         store.open(0);
         try (StoreThread thread = new StoreThread(store, events)) {
             thread.start();
             thread.offer(append(1));
-            thread.flush(false);
+            thread.flush();
             await("stored", () -> events.stored == 1);
             Files.writeString(dir.resolve("journal"), "older");
             thread.offer(append(2));
-            thread.flush(false);
+            thread.flush();
             await("failed", () -> !events.failures.isEmpty());
         }
         StoreFixture.release(store);

@@ -8,8 +8,8 @@ public final class Stores {
     }
 
     /** Returns a store with the real clocks and without an archive. */
-    public static Store on(Disk disk, boolean keepData, boolean fsync) {
-        return new Store(disk, keepData, fsync, System::nanoTime, System::currentTimeMillis, null);
+    public static Store on(Disk disk, boolean keepData) {
+        return new Store(disk, keepData, System::nanoTime, System::currentTimeMillis, null);
     }
 
     /** Writes at most that many rows, and does one piece of the background work. Returns whether there is more to do. */

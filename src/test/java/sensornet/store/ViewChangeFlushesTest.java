@@ -18,16 +18,16 @@ class ViewChangeFlushesTest {
     private final MemoryDisk disk = new MemoryDisk();
 
     @ParameterizedTest
-    @CsvSource({"1, false, 0", "1, true, 1", "2, false, 0", "2, true, 2"})
-    void promiseTakesOnlyTheFlushesThatItsQuorumNeeds(int quorum, boolean fsync, long expected) throws IOException {
-        StoreFixture store = new StoreFixture(disk, fsync);
+    @CsvSource({"1, 1", "2, 2"})
+    void promiseTakesOnlyTheFlushesThatItsQuorumNeeds(int quorum, long expected) throws IOException {
+        StoreFixture store = new StoreFixture(disk);
         store.execute(new StoreOp.Promised(new ViewId(1, A), History.FULL, quorum));
         assertEquals(expected, flushesOf(store, new StoreOp.Promised(new ViewId(2, A), History.FULL, quorum)));
     }
 
     @Test
     void repeatedCutThatKeepsAViewMarkTakesNoFlush() throws IOException {
-        StoreFixture store = new StoreFixture(disk, true);
+        StoreFixture store = new StoreFixture(disk);
         ViewMark kept = StoreFixture.mark(2, 4);
         store.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         store.append(1, StoreFixture.run(A, 1, 3));

@@ -132,7 +132,7 @@ class VerifyTest {
 
         assertThat(remark).contains(hasPromise ? "usually restores it" : "so starting the peer with --keep-data moves the CSV rows");
         try (DataDirectory directory = DataDirectory.lock(peer)) {
-            Store store = new Store(directory.disk(), true, false, System::nanoTime, System::currentTimeMillis, null);
+            Store store = new Store(directory.disk(), true, System::nanoTime, System::currentTimeMillis, null);
             store.open(0);
             store.close();
         }

@@ -20,7 +20,7 @@ import sensornet.tls.GroupKey;
 final class SetupGroup {
     /** The options that must or should be the same on all hosts. Channels are handled separately. */
     private static final List<Opt> SHARED = List.of(Opt.GROUP, Opt.BROADCAST_PORT, Opt.HEARTBEAT_INTERVAL, Opt.HEARTBEAT_TIMEOUT,
-            Opt.PRIORITY, Opt.QUORUM, Opt.KEEP_FOR, Opt.ELECTION_TIMEOUT, Opt.PING, Opt.PING_INTERVAL, Opt.FSYNC, Opt.MDNS, Opt.HTTP_PORT);
+            Opt.PRIORITY, Opt.QUORUM, Opt.KEEP_FOR, Opt.ELECTION_TIMEOUT, Opt.PING, Opt.PING_INTERVAL, Opt.MDNS, Opt.HTTP_PORT);
     /** The options whose mismatch can keep hosts apart. If the join line leaves one unset, the joining host must unset it too. */
     static final List<Opt> MUST_MATCH = SHARED.subList(0, SHARED.indexOf(Opt.KEEP_FOR) + 1);
     /** The proxy variables. The join line carries them, because a joining host may need them to reach any channel. */

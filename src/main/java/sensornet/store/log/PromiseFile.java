@@ -49,23 +49,21 @@ public final class PromiseFile {
      * Writes the file with as few flushes as are safe, because each view change waits for them. Without a quorum nothing relies on the
      * promise itself, so the directory is not flushed, and a power failure may bring back the promise before.
      */
-    public void update(StoreOp.Promised next, boolean fsync) throws IOException {
+    public void update(StoreOp.Promised next) throws IOException {
         boolean changesOnlyPromise = next.history() == history && next.quorum() == quorum;
         boolean mustLast = next.quorum() > 1 || !changesOnlyPromise;
-        write(next.promised(), next.history(), next.quorum(), fsync, fsync && mustLast);
+        write(next.promised(), next.history(), next.quorum(), mustLast);
     }
 
     public void write(ViewId id, History theHistory, int theQuorum) throws IOException {
-        write(id, theHistory, theQuorum, true, true);
+        write(id, theHistory, theQuorum, true);
     }
 
-    private void write(ViewId id, History theHistory, int theQuorum, boolean forceContent, boolean forceName) throws IOException {
+    private void write(ViewId id, History theHistory, int theQuorum, boolean forceName) throws IOException {
         try (SideFile file = new SideFile(disk, NAME)) {
             JournalLine.format(file.buffer(), JournalLine.THREE_QUANTITIES);
             JournalLine.promise(file.buffer(), id, theHistory, theQuorum);
-            if (forceContent) {
-                file.force();
-            }
+            file.force();
             file.finish(false);
         }
         if (forceName) {

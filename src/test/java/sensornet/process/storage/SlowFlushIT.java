@@ -17,7 +17,7 @@ import sensornet.process.Readings;
 /** Tests G11 with real peers and the default timeouts, while each flush of one host takes 3 s. */
 class SlowFlushIT {
     private static final Duration PATIENCE = Duration.ofSeconds(180);
-    private static final List<String> OPTIONS = List.of("--sensor", "stdin", "--keep-data", "--fsync");
+    private static final List<String> OPTIONS = List.of("--sensor", "stdin", "--keep-data");
 
     @RegisterExtension
     final Peers peers = new Peers();
@@ -33,7 +33,7 @@ class SlowFlushIT {
         member.pause();
 
         Path isSlow = peers.dir().resolve("slow");
-        PeerProcess slow = WornCard.start(peers, "slow", List.of("--fsync"), "FLUSH_WHILE=" + isSlow, "FLUSH_MS=3000");
+        PeerProcess slow = WornCard.start(peers, "slow", List.of(), "FLUSH_WHILE=" + isSlow, "FLUSH_MS=3000");
         slow.feed(Readings.lines("slow", 1, 10));
         Peers.awaitSameRows(10, List.of(slow));
         Files.createFile(isSlow);

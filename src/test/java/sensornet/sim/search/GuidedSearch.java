@@ -14,9 +14,9 @@ import sensornet.sim.GroupMode;
 
 /** The search in one mode. Each run returns to a seldom visited state, and adds a few random steps. The seed determines all runs. */
 final class GuidedSearch {
-    /** Three and five peers, in both modes, with and without {@code --fsync} and retention. */
-    static final List<GroupMode> MODES = IntStream.range(0, 16)
-            .mapToObj(bits -> new GroupMode((bits & 8) == 0 ? 3 : 5, (bits & 1) != 0, (bits & 2) != 0, (bits & 4) != 0)).toList();
+    /** Three and five peers, in both modes, with and without retention. */
+    static final List<GroupMode> MODES = IntStream.range(0, 8)
+            .mapToObj(bits -> new GroupMode((bits & 4) == 0 ? 3 : 5, (bits & 1) != 0, (bits & 2) != 0)).toList();
 
     /** These actions make the journals differ, so every run draws from them. A repeated action is drawn more often. */
     private static final List<Action> USUAL = List.of(Action.FEED, Action.FEED, Action.ONLY, Action.ONLY, Action.ONLY_AND_FEED,

@@ -20,7 +20,7 @@ final class SearchMain implements Callable<Integer> {
     @Option(names = "--seed", description = "The first seed. Default: 1.")
     private long seed = 1;
 
-    @Option(names = "--mode", split = ",", description = "Only these modes, such as 3+default or 5+quorum+fsync+retention.")
+    @Option(names = "--mode", split = ",", description = "Only these modes, such as 3+default or 5+quorum+retention.")
     private List<GroupMode> modes;
 
     @Option(names = "--replay", split = ",", description = "Plays the steps of a failure instead of searching.")

@@ -55,7 +55,7 @@ class FileWatchTest {
     void hundredRows() throws IOException {
         data = dir.resolve("data/p");
         directory = DataDirectory.lock(data);
-        store = new Store(directory.disk(), true, false, () -> nanos, System::currentTimeMillis, null, 2_000);
+        store = new Store(directory.disk(), true, () -> nanos, System::currentTimeMillis, null, 2_000);
         store.open(0);
         store.execute(new StoreOp.Promised(new ViewId(1, A), History.FULL, 1), events);
         store.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)), events);
@@ -224,7 +224,7 @@ class FileWatchTest {
 
     private void assertRestartsWhole() throws IOException {
         store.close();
-        store = new Store(directory.disk(), true, false, () -> nanos, System::currentTimeMillis, null, 2_000);
+        store = new Store(directory.disk(), true, () -> nanos, System::currentTimeMillis, null, 2_000);
         assertEquals(payloads.size(), store.open(0).log().committed());
         assertWhole();
         assertFalse(Files.exists(data.resolve("damaged-1")));
@@ -305,7 +305,7 @@ class FileWatchTest {
     void aFileWhoseNameNoPeerGivesStaysAsItIs() throws IOException {
         Path theirs = Files.copy(data.resolve("s0.csv"), data.resolve("K\u00fcche.csv"));
         store.close();
-        store = new Store(directory.disk(), true, false, () -> nanos, System::currentTimeMillis, null, 2_000);
+        store = new Store(directory.disk(), true, () -> nanos, System::currentTimeMillis, null, 2_000);
         store.open(0);
         assertTrue(Files.exists(theirs));
         Files.delete(theirs);
@@ -322,7 +322,7 @@ class FileWatchTest {
         rows(3);
         assertRowsBeside(name);
         store.close();
-        store = new Store(directory.disk(), true, false, () -> nanos, System::currentTimeMillis, null, 2_000);
+        store = new Store(directory.disk(), true, () -> nanos, System::currentTimeMillis, null, 2_000);
         store.open(0);
         rows(3);
         assertRowsBeside(name);
@@ -360,7 +360,7 @@ class FileWatchTest {
                 return super.open(name);
             }
         };
-        store = new Store(disk, true, false, () -> nanos, System::currentTimeMillis, null, 1_000_000);
+        store = new Store(disk, true, () -> nanos, System::currentTimeMillis, null, 1_000_000);
         store.open(0);
         FileChanges.PATIENT.delete(data.resolve("s0.csv"));
         rows(60);

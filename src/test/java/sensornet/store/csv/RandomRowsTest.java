@@ -90,7 +90,7 @@ class RandomRowsTest {
 
     /** In runs of 80 readings. Nothing is sealed, so a start compares all rows. */
     private static StoreFixture record(List<String> payloads, int mark) throws IOException {
-        StoreFixture f = new StoreFixture(new MemoryDisk(), false, Integer.MAX_VALUE);
+        StoreFixture f = new StoreFixture(new MemoryDisk(), Integer.MAX_VALUE);
         f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         for (int from = 0; from < payloads.size(); from += 80) {
             String[] run = payloads.subList(from, Math.min(from + 80, payloads.size())).toArray(String[]::new);

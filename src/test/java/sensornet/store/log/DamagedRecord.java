@@ -44,7 +44,7 @@ abstract class DamagedRecord {
     /** Runs of three origins with a sensor each, one with further quantities. The third starts anew now and then, with a new view. */
     void record(long seed, int sealed) throws IOException {
         Random random = new Random(seed);
-        f = new StoreFixture(new MemoryDisk(), false, sealed);
+        f = new StoreFixture(new MemoryDisk(), sealed);
         f.execute(new StoreOp.Promised(new ViewId(99, A), History.FULL, 1));
         Map<Identity, Long> counters = new HashMap<>();
         long last = 0;

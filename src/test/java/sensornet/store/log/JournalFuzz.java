@@ -58,7 +58,7 @@ public final class JournalFuzz {
     }
 
     private static Recovered start(MemoryDisk disk) throws IOException {
-        Store store = Stores.on(disk, true, false);
+        Store store = Stores.on(disk, true);
         Recovered recovered = store.open(0);
         long last = recovered.log().last();
         check(recovered.log().committed() <= last, "committed above the end");

@@ -16,7 +16,7 @@ public final class JournalSamples {
 
     /** Removes the oldest readings. */
     public static void trim(Disk disk, long upTo) throws IOException {
-        Store store = Stores.on(disk, true, false);
+        Store store = Stores.on(disk, true);
         store.open(0);
         store.execute(new StoreOp.Trim(upTo), new RecordedEvents());
         store.sync();
@@ -28,7 +28,7 @@ public final class JournalSamples {
 
     /** Readings of s1, then of s2, all of them committed and shown. */
     public static void write(Disk disk, int ofFirst, int ofSecond) throws IOException {
-        Store store = Stores.on(disk, true, false);
+        Store store = Stores.on(disk, true);
         RecordedEvents events = new RecordedEvents();
         store.open(0);
         store.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)), events);

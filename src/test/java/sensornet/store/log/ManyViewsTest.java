@@ -36,7 +36,7 @@ class ManyViewsTest {
         disk.put("journal", new String(journal.buf, 0, journal.size, StandardCharsets.US_ASCII)
                 .getBytes(StandardCharsets.US_ASCII));
         assertTimeoutPreemptively(Duration.ofSeconds(60), () -> {
-            StoreFixture f = new StoreFixture(disk, false);
+            StoreFixture f = new StoreFixture(disk);
             JournalSnapshot state = f.recovered.log();
             assertEquals(VIEWS, state.views().size());
             assertEquals(VIEWS, f.payloads(256 * 1024).size());

@@ -127,7 +127,7 @@ class RepairTest extends DamagedRecord {
 
     @Test
     void journalRepairDoesNotGuessTheOriginOfReadingsFromASensorThatTwoHostsRecord() throws IOException {
-        f = new StoreFixture(new MemoryDisk(), false, UNSEALED);
+        f = new StoreFixture(new MemoryDisk(), UNSEALED);
         f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         for (int run = 0; run < 9; run++) {
             f.append(1 + 9 * run, StoreFixture.run(run % 2 == 0 ? StoreFixture.A : StoreFixture.B, 1 + run / 2 * 9, 9 + run / 2 * 9));

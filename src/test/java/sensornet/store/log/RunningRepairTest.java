@@ -90,7 +90,7 @@ class RunningRepairTest extends DamagedRecord {
         int size = f.disk.content(Journal.NAME).length;
         harmInPlace(Harm.BIT, size / 2, new Random(1));
         List<Long> handed = new ArrayList<>();
-        Journal journal = new Journal(f.disk, false, UNSEALED);
+        Journal journal = new Journal(f.disk, UNSEALED);
         assertTrue(journal.open(false));
         harmInPlace(Harm.BIT, size / 3, new Random(1));
         journal.forEachReading(5, sound.last(), (seq, row) -> handed.add(seq));
@@ -126,7 +126,7 @@ class RunningRepairTest extends DamagedRecord {
             }
         };
         full.restore(f.disk.backup());
-        f = new StoreFixture(full, false, UNSEALED);
+        f = new StoreFixture(full, UNSEALED);
         harmInPlace(Harm.BIT, 9_000, new Random(1));
         full.fillUp(1_000);
         f.nanos += Duration.ofDays(7).toNanos();
@@ -139,7 +139,7 @@ class RunningRepairTest extends DamagedRecord {
     void repairDuringJournalRotationLosesNoReading() throws IOException {
         for (int steps = 0; steps < 60; steps++) {
             record(15, UNSEALED);
-            f = new StoreFixture(f.disk, false, 3_000);
+            f = new StoreFixture(f.disk, 3_000);
             for (int step = 0; step < steps; step++) {
                 Stores.deliver(f.store, 3);
             }

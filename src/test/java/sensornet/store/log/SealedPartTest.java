@@ -346,7 +346,7 @@ class SealedPartTest {
             }
             MemoryDisk other = new MemoryDisk();
             other.restore(backup);
-            StoreFixture restored = new StoreFixture(other, false);
+            StoreFixture restored = new StoreFixture(other);
             assertTrue(restored.recovered.log().committed() >= last, restored.recovered.log().committed() + " of " + last);
             assertEquals(History.FULL, restored.recovered.history());
             assertEquals(all, restored.payloads(1 << 20).subList(0, 600));

@@ -117,7 +117,7 @@ class TailRepairTest extends DamagedRecord {
     }
 
     private void longRecord() throws IOException {
-        f = new StoreFixture(new MemoryDisk(), false, 8 << 20);
+        f = new StoreFixture(new MemoryDisk(), 8 << 20);
         f.execute(new StoreOp.Promised(StoreFixture.mark(1, 1).id(), History.FULL, 1));
         f.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)));
         for (long first = 1; first < 30_000; first += 100) {

@@ -168,7 +168,7 @@ class ArchiveTest {
     }
 
     private Store store(Archive archive) throws IOException {
-        return closedLater(new Store(new RealDisk(dir.resolve("p1")), true, false, () -> nanos, () -> 0, archive));
+        return closedLater(new Store(new RealDisk(dir.resolve("p1")), true, () -> nanos, () -> 0, archive));
     }
 
     private static void showTwentyRows(Store store, RecordedEvents events) throws IOException {
@@ -302,7 +302,7 @@ class ArchiveTest {
                 return free[0];
             }
         };
-        Store store = closedLater(new Store(disk, true, false, () -> nanos, () -> 0, null));
+        Store store = closedLater(new Store(disk, true, () -> nanos, () -> 0, null));
         store.open(0);
         RecordedEvents events = new RecordedEvents();
         store.execute(new StoreOp.Mark(StoreFixture.mark(1, 1)), events);
@@ -442,7 +442,7 @@ class ArchiveTest {
             }
         };
         Archive archive = archive("p1");
-        Store store = closedLater(new Store(disk, true, false, () -> nanos, () -> 0, archive));
+        Store store = closedLater(new Store(disk, true, () -> nanos, () -> 0, archive));
         RecordedEvents events = new RecordedEvents();
         showTwentyRows(store, events);
         await(archive);
@@ -476,7 +476,7 @@ class ArchiveTest {
             }
             return nanos;
         });
-        Store store = closedLater(new Store(new RealDisk(data), true, false, () -> nanos, () -> 0, archive));
+        Store store = closedLater(new Store(new RealDisk(data), true, () -> nanos, () -> 0, archive));
         RecordedEvents events = new RecordedEvents();
         showTwentyRows(store, events);
         store.execute(new StoreOp.Append(new Entries(21, StoreFixture.run(StoreFixture.B, 1, StoreFixture.payload("s0", 1))), false), events);

@@ -93,7 +93,7 @@ class StartRescueTest {
             }
         };
         Archive archiver = new Archive(archive, data, "a");
-        Store store = new Store(full, true, false, () -> 0, Instant.parse(NOW)::toEpochMilli, archiver);
+        Store store = new Store(full, true, () -> 0, Instant.parse(NOW)::toEpochMilli, archiver);
         try {
             return store.open(Duration.ofDays(30).toMillis()).log();
         } finally {

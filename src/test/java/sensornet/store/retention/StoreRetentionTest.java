@@ -85,7 +85,7 @@ class StoreRetentionTest {
 
     @Test
     void entriesAreAppendedWhileTheJournalIsTrimmed() throws IOException {
-        StoreFixture f = new StoreFixture(new MemoryDisk(), false, 1 << 20);
+        StoreFixture f = new StoreFixture(new MemoryDisk(), 1 << 20);
         f.execute(new StoreOp.Mark(mark(1, 1)));
         for (int i = 1; i < 3_000; i += 10) {
             f.append(i, run(A, i, i + 9));
@@ -114,7 +114,7 @@ class StoreRetentionTest {
     /** Somebody has changed the file, and a cut came before it was made anew. After that it is as long as when the peer last looked. */
     @Test
     void oldRowsLeaveWhileAFileIsMadeAnewAfterACut() throws IOException {
-        StoreFixture f = new StoreFixture(new MemoryDisk(), false, 1 << 20);
+        StoreFixture f = new StoreFixture(new MemoryDisk(), 1 << 20);
         f.execute(new StoreOp.Mark(mark(1, 1)));
         f.append(1, run(A, 1, 400));
         f.commit(400);
@@ -131,7 +131,7 @@ class StoreRetentionTest {
     /** And the row that needs the column is cut. */
     @Test
     void oldRowsLeaveAFileThatWasAboutToGetAColumn() throws IOException {
-        StoreFixture f = new StoreFixture(new MemoryDisk(), false, 1 << 20);
+        StoreFixture f = new StoreFixture(new MemoryDisk(), 1 << 20);
         f.execute(new StoreOp.Mark(mark(1, 1)));
         f.append(1, run(A, 1, 400));
         f.commit(400);
@@ -169,7 +169,7 @@ class StoreRetentionTest {
                     }
                 }
             };
-            StoreFixture f = new StoreFixture(disk, false, 1 << 20);
+            StoreFixture f = new StoreFixture(disk, 1 << 20);
             f.execute(new StoreOp.Mark(mark(1, 1)));
             f.append(1, run(A, 1, 1_500));
             f.commit(1_500);
@@ -198,7 +198,7 @@ class StoreRetentionTest {
                 return full[0] ? 0 : 1L << 30;
             }
         };
-        StoreFixture f = new StoreFixture(disk, false, 1 << 20);
+        StoreFixture f = new StoreFixture(disk, 1 << 20);
         f.execute(new StoreOp.Mark(mark(1, 1)));
         f.append(1, days(1, 1, 2, 3));
         f.commit(3);
