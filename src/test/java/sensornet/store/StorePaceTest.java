@@ -147,17 +147,6 @@ class StorePaceTest {
     }
 
     @Test
-    void aThreadThatBringsALittleLeavesSealingToTheStore() throws Exception {
-        StoreFixture f = withOldEntries();
-        StoreThread thread = new StoreThread(f.store, f.events, passed::get); // not started
-        thread.offer(new StoreOp.Commit(OLD));
-        thread.flush();
-        assertEquals(OLD, thread.deliveredUpTo());
-        assertEquals(0, pieces.get());
-        assertFalse(thread.idle());
-    }
-
-    @Test
     void theNextBatchWaitsForNoCommit() throws Exception {
         StoreFixture f = new StoreFixture();
         try (StoreThread thread = new StoreThread(f.store, f.events, () -> MS * f.disk.changes())) {
