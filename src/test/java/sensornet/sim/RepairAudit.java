@@ -190,8 +190,7 @@ final class RepairAudit {
         BitSet survivors = found.readings();
         int[] lost = IntStream.rangeClosed(known.trimmed() + 1, (int) Math.min(host.shown(), known.written()))
                 .filter(seq -> !survivors.get(sim.ledger.whole(known.at(seq))) && !sim.ledger.hasLeft(known.at(seq))).toArray();
-        boolean mayHaveLostFlushedRows = host.mayHaveLostTail() && !sim.plan.honoursFlushes();
-        if (lost.length == 0 || has(host, Damage.CSV_FILE) || mayHaveLostFlushedRows) {
+        if (lost.length == 0 || has(host, Damage.CSV_FILE) || host.mayHaveLostTail()) {
             return;
         }
         // A hole that reaches beyond the CSV rows cannot be filled, so the journal ends there.

@@ -321,6 +321,7 @@ final class SimHost {
             powered = false;
             unforcedLost |= !sim.plan.honoursFlushes();
             disk.crash(MemoryDisk.Loss.UNFORCED, sim.faultRng);
+            checkShownRowsAreFlushed();
             journal.powerCut();
             tailUncertain = true;
             if (!sim.plan.honoursFlushes()) {
@@ -338,6 +339,14 @@ final class SimHost {
         }
         if (died != null) {
             sim.net.processGone(died, powered);
+        }
+    }
+
+    /** The next startup must find every flushed entry, so this demands that a power failure loses no shown row. */
+    private void checkShownRowsAreFlushed() {
+        long mustSurvive = Math.min(shown, journal.written()); // A cut that was under way has kept the other rows.
+        if (sim.plan.honoursFlushes() && mustSurvive > journal.synced()) {
+            throw new Violation("G5-safe-delivery", this + " loses power with " + mustSurvive + " rows shown and " + journal.synced() + " flushed");
         }
     }
 
