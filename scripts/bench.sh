@@ -2,7 +2,7 @@
 # The benchmark: compares the product with JGroups SEQUENCER and with bare sockets, in real processes on loopback.
 #   scripts/bench.sh [--quick] [--installed] [--only CONTENDER,...] [--against RELEASE|JAR,...] [--rounds N] [--minutes N] [SECTION...]
 # Sections by default: throughput failover year alarms idle start commands small restart site
-# On request: latency delay fsync crowd history logbook
+# On request: latency delay crowd history logbook
 # Prints tables and writes them to target/bench. BENCH_DIR is the directory for the data of the peers (default target/bench/run).
 # See docs/benchmark.md.
 set -eu

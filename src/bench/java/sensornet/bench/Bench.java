@@ -47,7 +47,6 @@ public final class Bench {
         SECTIONS.put(StartBytes.SECTION, StartBytes::run);
         SECTIONS.put(LargeSite.SECTION, LargeSite::run);
         SECTIONS.put("delay", Latency::overLinks);
-        SECTIONS.put("fsync", Latency::forced);
         SECTIONS.put("crowd", Crowd::run);
         SECTIONS.put("history", HistoryLength::run);
         SECTIONS.put(LogbookYears.SECTION, LogbookYears::run);

@@ -18,7 +18,6 @@ abstract class Contender {
     static final Contender OURS = ours("ours");
     static final Contender OURS_TLS = ours("ours-tls", "--tls-keystore", Certificates.DIR + "/{id}.p12", "--tls-password-file",
             Certificates.DIR + "/{id}.password");
-    static final Contender OURS_FSYNC = ours("ours-fsync", "--fsync");
 
     static final Contender OURS_INSTALLED = OURS.installed("ours-installed");
 

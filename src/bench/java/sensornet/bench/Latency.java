@@ -32,8 +32,8 @@ final class Latency {
     static void run(Results results, Scale scale) throws Exception {
         Certificates.make();
         try (Turns turns = new Turns(results, SECTION)) {
-            turns.start(List.of(Contender.OURS, Contender.OURS_TLS, Contender.FLOOR_ACKED, Contender.FLOOR, Contender.JGROUPS_TCP,
-                    Contender.JGROUPS_NIO), scale.latencyWarmSeconds());
+            turns.start(Bench.contenders(List.of(Contender.OURS, Contender.OURS_TLS, Contender.FLOOR_FSYNC), Contender.FLOOR_ACKED,
+                    Contender.FLOOR, Contender.JGROUPS_TCP), scale.latencyWarmSeconds());
             turns.measure(SLOW, scale.latencySlowSeconds(), TURNS);
             // In one piece: what a peer does only now and then, such as compressing, has to fall into its own time.
             turns.measure(FAST, scale.latencyFastSeconds(), 1);
@@ -55,7 +55,7 @@ final class Latency {
         for (int ms : new int[] {1, 10}) {
             Weather weather = new Weather(PEERS);
             weather.begin(1, ways, new Air(ms, 0, 0, 0, 0, 0, true, true));
-            for (Contender c : List.of(Contender.OURS, Contender.FLOOR_ACKED, Contender.JGROUPS_TCP)) {
+            for (Contender c : List.of(Contender.OURS, Contender.FLOOR_FSYNC, Contender.JGROUPS_TCP)) {
                 try (CutNetwork network = new CutNetwork("bench" + ProcessHandle.current().pid(), PEERS, Bench.dir, weather, 1);
                      Group group = Group.started(network, c, PEERS, Bench.HEAP)) {
                     at(group, 0, SLOW, scale.latencyFastSeconds());
@@ -65,20 +65,6 @@ final class Latency {
                 }
             }
         }
-    }
-
-    /** Ours and bare sockets, with an fsync for each batch and without; and what the disk itself takes when three write at once. */
-    static void forced(Results results, Scale scale) throws Exception {
-        try (Turns turns = new Turns(results, "fsync")) {
-            turns.start(List.of(Contender.OURS, Contender.OURS_FSYNC, Contender.FLOOR_ACKED, Contender.FLOOR_FSYNC),
-                    scale.latencyWarmSeconds());
-            turns.measure(FAST, scale.latencyFastSeconds(), TURNS);
-        }
-        double[] disk = Machine.forceMillis(PEERS, scale.latencySlowSeconds() / 5.0);
-        results.put("fsync", "bare files", "p50", "ms", Stats.percentile(50, disk));
-        results.put("fsync", "bare files", "p99", "ms", Stats.percentile(99, disk));
-        results.put("fsync", "bare files", "readings", "", disk.length);
-        Bench.say("fsync of a bare file: p50 %.3f ms, p99 %.3f ms", Stats.percentile(50, disk), Stats.percentile(99, disk));
     }
 
     /** Groups that run at the same time and get readings in turn. The speed of a machine changes within seconds, and then for all alike. */
@@ -96,7 +82,7 @@ final class Latency {
 
         /** @param firstSeconds the first part of the warm-up, which is recorded as what a fresh group is like */
         void start(List<Contender> contenders, int firstSeconds) throws Exception {
-            for (Contender c : Bench.contenders(contenders)) {
+            for (Contender c : contenders) {
                 try {
                     groups.add(Group.started(c, PEERS, Bench.HEAP));
                     warmUp(groups.get(groups.size() - 1), firstSeconds);

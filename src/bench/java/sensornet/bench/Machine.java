@@ -1,15 +1,11 @@
 package sensornet.bench;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 
 /** The whole machine: what the system says of it, and how it is made ready for a measurement. */
 final class Machine {
@@ -56,34 +52,6 @@ final class Machine {
             }
         }
         held = kept;
-    }
-
-    /** How long it takes to write a line to a file and force it to the disk, while so many threads do that with files of their own. */
-    static double[] forceMillis(int threads, double seconds) throws Exception {
-        List<Double> all = Collections.synchronizedList(new ArrayList<>());
-        List<Thread> writers = new ArrayList<>();
-        long end = System.nanoTime() + (long) (seconds * 1e9);
-        for (int i = 0; i < threads; i++) {
-            Path path = Files.createTempFile(Bench.dir, "forced", "");
-            Thread writer = new Thread(() -> {
-                try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
-                    while (System.nanoTime() < end) {
-                        long start = System.nanoTime();
-                        file.write(ByteBuffer.allocate(100));
-                        file.force(false);
-                        all.add((System.nanoTime() - start) / 1e6);
-                    }
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
-            writer.start();
-            writers.add(writer);
-        }
-        for (Thread writer : writers) {
-            writer.join();
-        }
-        return all.stream().mapToDouble(Double::doubleValue).toArray();
     }
 
     private static FileChannel unlinked() throws IOException {
