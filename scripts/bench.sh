@@ -1,5 +1,5 @@
 #!/bin/sh
-# The benchmark: compares the product with JGroups SEQUENCER and with bare sockets, in real processes on loopback.
+# The benchmark: compares the product with jgroups-raft and with bare sockets, in real processes on loopback.
 #   scripts/bench.sh [--quick] [--installed] [--only CONTENDER,...] [--against RELEASE|JAR,...] [--rounds N] [--minutes N] [SECTION...]
 # Sections by default: throughput failover year alarms idle start commands small restart site
 # On request: latency delay crowd history logbook

@@ -129,9 +129,9 @@ public final class Bench {
                 others.stream()).map(each -> each.isOurs() ? ours : each).toList();
     }
 
-    /** Returns the embedding programs of this jar and of those of {@code --against}, if {@code --only} names this jar's program. */
+    /** Returns the embedding programs of this jar and of those of {@code --against}, if this jar's program is measured. */
     static List<Contender> embedded(NumberType type) {
-        if (!only.contains(ours.embedded(type).name)) {
+        if (only.isEmpty() ? type != NumberType.BIG_DECIMAL : !only.contains(ours.embedded(type).name)) {
             return List.of();
         }
         return products().stream().map(product -> product.embedded(type)).toList();

@@ -28,10 +28,10 @@ abstract class Contender {
     /** As {@link #FLOOR_ACKED}, and nobody says so before it has forced the reading to a file: one fsync for all that have come. */
     static final Contender FLOOR_FSYNC = floor("floor-fsync", "forced");
 
-    static final Contender JGROUPS_TCP = jgroups("tcp", 1);
-    static final Contender JGROUPS_NIO = jgroups("nio", 1);
-    static final Contender JGROUPS_TCP_PACKED = jgroups("tcp", 100);
-    static final Contender JGROUPS_NIO_PACKED = jgroups("nio", 100);
+    static final Contender RAFT = jgroups("raft", RaftPeer.class, 1);
+    static final Contender RAFT_PACKED = jgroups("raft-packed100", RaftPeer.class, 100);
+    static final Contender JGROUPS_TCP = jgroups("jgroups-tcp", JGroupsPeer.class, 1);
+    static final Contender JGROUPS_TCP_PACKED = jgroups("jgroups-tcp-packed100", JGroupsPeer.class, 100);
 
     /** Each has its own archive, which fits the options of its first start. */
     private static int installations;
@@ -168,16 +168,16 @@ abstract class Contender {
         };
     }
 
-    private static Contender jgroups(String transport, int pack) {
-        return new Contender("jgroups-" + transport + (pack > 1 ? "-packed" + pack : ""), false) {
+    private static Contender jgroups(String name, Class<?> main, int pack) {
+        return new Contender(name, false) {
             @Override
             List<String> command(Group group, int index, List<String> flags) {
                 String hosts = IntStream.range(0, group.ids.size())
                         .mapToObj(i -> group.host(i) + "[" + group.ports.get(i) + "]").collect(Collectors.joining(","));
                 return java(flags, "-Dbench.host=" + group.host(index), "-Dbench.port=" + group.ports.get(index), "-Dbench.hosts=" + hosts,
-                        "-Djgroups.use.jdk_logger=true", "-Djava.net.preferIPv4Stack=true",
-                        "-cp", System.getProperty("java.class.path"), JGroupsPeer.class.getName(),
-                        group.ids.get(index), group.base.resolve("data").toString(), transport, "" + pack);
+                        "-Dbench.members=" + String.join(",", group.ids), "-Djgroups.use.jdk_logger=true", "-Djava.net.preferIPv4Stack=true",
+                        "-cp", System.getProperty("java.class.path"), main.getName(),
+                        group.ids.get(index), group.base.resolve("data").toString(), "" + pack);
             }
         };
     }

@@ -40,7 +40,7 @@ final class Failover {
     }
 
     static void run(Results results, Scale scale) throws Exception {
-        List<Contender> contenders = Bench.contenders(List.of(Contender.OURS, Contender.JGROUPS_TCP));
+        List<Contender> contenders = Bench.contenders(List.of(Contender.OURS), Contender.JGROUPS_TCP);
         for (Contender c : contenders) {
             results.speed.around("failover", 0, c.name, () -> measure(results, scale, c));
         }

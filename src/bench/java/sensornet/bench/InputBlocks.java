@@ -10,6 +10,10 @@ final class InputBlocks {
     private final InputStream in;
     private byte[] held = new byte[0];
 
+    interface Sender {
+        void send(byte[] lines) throws Exception;
+    }
+
     InputBlocks(InputStream in) {
         this.in = in;
     }
@@ -32,6 +36,21 @@ final class InputBlocks {
                 }
             }
             size = end;
+        }
+    }
+
+    /** Sends all input in batches without their last line feed. A batch is smaller than {@code maxLines} if no more input is waiting. */
+    void forEachBatch(int maxLines, Sender sender) throws Exception {
+        for (byte[] block = next(); block != null; block = next()) {
+            int from = 0;
+            int lines = 0;
+            for (int i = 0; i < block.length; i++) {
+                if (block[i] == '\n' && (++lines == maxLines || i + 1 == block.length)) {
+                    sender.send(Arrays.copyOfRange(block, from, i));
+                    from = i + 1;
+                    lines = 0;
+                }
+            }
         }
     }
 

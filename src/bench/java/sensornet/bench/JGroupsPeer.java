@@ -3,6 +3,7 @@ package sensornet.bench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
+import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
@@ -16,7 +17,7 @@ import org.jgroups.protocols.BaseBundler;
  * order, and no loss while members live. Not safe delivery: a row is written as soon as it comes, whether or not
  * anybody else has it; and a member that joins gets no history.
  *
- * <p>{@code JGroupsPeer id dataDirectory tcp|nio readingsInAMessage}, with the properties {@code bench.port} and
+ * <p>{@code JGroupsPeer id dataDirectory readingsInAMessage}, with the properties {@code bench.port} and
  * {@code bench.hosts}.
  */
 final class JGroupsPeer implements Receiver {
@@ -29,7 +30,6 @@ final class JGroupsPeer implements Receiver {
     private final JChannel channel;
     private final Semaphore window = new Semaphore(WINDOW);
     private final RowWriter rows;
-    private long sequence = 1;
 
     private JGroupsPeer(JChannel channel, Path dir) throws IOException {
         this.channel = channel;
@@ -37,32 +37,18 @@ final class JGroupsPeer implements Receiver {
     }
 
     public static void main(String[] args) throws Exception {
-        JChannel channel = new JChannel("jgroups-" + args[2] + ".xml").name(args[0]);
+        JChannel channel = new JChannel("jgroups-tcp.xml").name(args[0]);
         JGroupsPeer peer = new JGroupsPeer(channel, Path.of(args[1], args[0]));
         channel.setReceiver(peer);
         ((BaseBundler) channel.getProtocolStack().getTransport().getBundler()).dropWhenFull(false);
         channel.connect("bench");
-        peer.send(Integer.parseInt(args[3]));
+        new InputBlocks(System.in).forEachBatch(Integer.parseInt(args[2]), peer::send);
         Thread.currentThread().join();
     }
 
-    /** So many readings into each message, or fewer when no more are there: it never waits for more. */
-    private void send(int pack) throws Exception {
-        InputBlocks blocks = new InputBlocks(System.in);
-        for (byte[] block = blocks.next(); block != null; block = blocks.next()) {
-            int from = 0;
-            int held = 0;
-            for (int i = 0; i < block.length; i++) {
-                if (block[i] == '\n' && (++held == pack || i + 1 == block.length)) {
-                    byte[] payload = new byte[i - from];
-                    System.arraycopy(block, from, payload, 0, payload.length);
-                    window.acquire();
-                    channel.send(new BytesMessage(null, payload));
-                    from = i + 1;
-                    held = 0;
-                }
-            }
-        }
+    private void send(byte[] readings) throws Exception {
+        window.acquire();
+        channel.send(new BytesMessage(null, readings));
     }
 
     /** SEQUENCER delivers one after the other, but from more than one thread over its life. */
@@ -71,17 +57,8 @@ final class JGroupsPeer implements Receiver {
         if (message.getSrc().equals(channel.getAddress())) {
             window.release();
         }
-        byte[] bytes = message.getArray();
-        int from = message.getOffset();
-        int to = from + message.getLength();
-        long first = sequence++;
-        for (int i = from; i < to; i++) {
-            if (bytes[i] == '\n') {
-                sequence++;
-            }
-        }
         try {
-            rows.put(bytes, from, to, first);
+            rows.append(message.getArray(), message.getOffset(), message.getOffset() + message.getLength());
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
@@ -89,7 +66,12 @@ final class JGroupsPeer implements Receiver {
 
     @Override
     public void viewAccepted(View view) {
-        System.out.println("Updated group view: view_id=" + view.getViewId().getId() + " leader=" + view.getCoord()
+        print(view, view.getCoord());
+    }
+
+    /** Prints the view in the format that {@link Node#view} reads. */
+    static void print(View view, Address leader) {
+        System.out.println("Updated group view: view_id=" + view.getViewId().getId() + " leader=" + leader
                 + " members=" + view.getMembers());
     }
 }

@@ -32,8 +32,8 @@ final class Latency {
     static void run(Results results, Scale scale) throws Exception {
         Certificates.make();
         try (Turns turns = new Turns(results, SECTION)) {
-            turns.start(Bench.contenders(List.of(Contender.OURS, Contender.OURS_TLS, Contender.FLOOR_FSYNC), Contender.FLOOR_ACKED,
-                    Contender.FLOOR, Contender.JGROUPS_TCP), scale.latencyWarmSeconds());
+            turns.start(Bench.contenders(List.of(Contender.OURS, Contender.OURS_TLS, Contender.FLOOR_FSYNC, Contender.RAFT),
+                    Contender.FLOOR_ACKED, Contender.FLOOR, Contender.JGROUPS_TCP), scale.latencyWarmSeconds());
             turns.measure(SLOW, scale.latencySlowSeconds(), TURNS);
             // In one piece: what a peer does only now and then, such as compressing, has to fall into its own time.
             turns.measure(FAST, scale.latencyFastSeconds(), 1);
@@ -55,7 +55,7 @@ final class Latency {
         for (int ms : new int[] {1, 10}) {
             Weather weather = new Weather(PEERS);
             weather.begin(1, ways, new Air(ms, 0, 0, 0, 0, 0, true, true));
-            for (Contender c : List.of(Contender.OURS, Contender.FLOOR_FSYNC, Contender.JGROUPS_TCP)) {
+            for (Contender c : Bench.contenders(List.of(Contender.OURS, Contender.FLOOR_FSYNC, Contender.RAFT), Contender.JGROUPS_TCP)) {
                 try (CutNetwork network = new CutNetwork("bench" + ProcessHandle.current().pid(), PEERS, Bench.dir, weather, 1);
                      Group group = Group.started(network, c, PEERS, Bench.HEAP)) {
                     at(group, 0, SLOW, scale.latencyFastSeconds());

@@ -67,6 +67,7 @@ final class RowWriter {
     private final byte[] digits = new byte[20];
     private final BytesKey probe = new BytesKey();
     private long unflushed;
+    private long nextSequence = 1;
 
     /** @param capacity how many pieces may wait until {@link #put} waits */
     RowWriter(Path dir, int capacity) throws IOException {
@@ -79,6 +80,17 @@ final class RowWriter {
 
     void put(byte[] bytes, int from, int to, long firstSequence) throws InterruptedException {
         waiting.put(new Lines(bytes, from, to, firstSequence));
+    }
+
+    /** Numbers the lines itself. The last line has no line feed. Calls must not overlap. */
+    void append(byte[] bytes, int from, int to) throws InterruptedException {
+        long first = nextSequence++;
+        for (int i = from; i < to; i++) {
+            if (bytes[i] == '\n') {
+                nextSequence++;
+            }
+        }
+        put(bytes, from, to, first);
     }
 
     private void run() {

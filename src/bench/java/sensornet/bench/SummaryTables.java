@@ -19,13 +19,13 @@ final class SummaryTables {
     /** What a user feels, beside what the machine itself allows. */
     private static String readme(Results r) {
         MarkdownTable table = new MarkdownTable("on one machine with " + Runtime.getRuntime().availableProcessors() + " cores",
-                "Sensornet", "bare sockets", "JGroups");
+                "Sensornet", "bare sockets", "jgroups-raft");
         table.row("from a bad reading to its alarm at a webhook", r.cell(AlarmDelays.HEALTHY, OURS, "median"));
         table.row("the same with `kill -9` of the leader", r.cell(AlarmDelays.KILLED, OURS, "median"));
-        table.row("pause after `kill -9` of the leader", r.cell("failover", OURS, "median"), "",
-                r.cell("failover", "jgroups-tcp", "median"));
+        table.row("pause after `kill -9` of the leader", r.cell("failover", OURS, "median"));
         table.row("readings a second on three peers, from 300 sensors", MarkdownTable.number(r.get("throughput", OURS, "warm median")),
-                MarkdownTable.number(r.get("throughput", "floor", "warm median")), MarkdownTable.number(Throughput.ofPackedJGroups(r)));
+                MarkdownTable.number(r.get("throughput", "floor", "warm median")),
+                MarkdownTable.number(r.get("throughput", Contender.RAFT_PACKED.name, "warm median")));
         table.row("three peers start and form a group", r.cell("start", OURS, StartUp.THREE));
         table.row("`peer status`", r.cell("start", OURS, StartUp.STATUS));
         table.row("a year of 20 sensors: a new host has all of it", r.cell(YearOnDisk.YEAR, OURS, YearOnDisk.JOIN));
@@ -35,16 +35,15 @@ final class SummaryTables {
     }
 
     private static String group(Results r) {
-        MarkdownTable table = new MarkdownTable("a group of three", "Sensornet", "bare sockets", "JGroups");
-        List<String> flooded = List.of(OURS, Contender.FLOOR.name, Contender.JGROUPS_TCP_PACKED.name);
+        MarkdownTable table = new MarkdownTable("a group of three", "Sensornet", "bare sockets", "jgroups-raft");
+        List<String> flooded = List.of(OURS, Contender.FLOOR.name, Contender.RAFT_PACKED.name);
         table.row("readings per second, third load test",
                 flooded.stream().map(c -> MarkdownTable.number(r.get("throughput", c, "warm median"))));
         table.row("... first load test after startup",
                 flooded.stream().map(c -> MarkdownTable.number(r.get("throughput", c, "fresh median"))));
         table.row("CPU time per reading and process, in microseconds",
                 flooded.stream().map(c -> MarkdownTable.number(r.get("throughput", c, "cpu"))));
-        table.row("pause after `kill -9` of the leader", r.cell("failover", OURS, "median"), "",
-                r.cell("failover", Contender.JGROUPS_TCP.name, "median"));
+        table.row("pause after `kill -9` of the leader", r.cell("failover", OURS, "median"));
         table.row("... until the kernel has closed its connections", r.cell("failover", OURS, "connection ended, median"));
         table.row("... first kill after startup", r.cell("failover", OURS, "first"));
         table.row("from a bad reading to the webhook", r.cell(AlarmDelays.HEALTHY, OURS, "median"));

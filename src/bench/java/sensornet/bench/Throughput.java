@@ -55,7 +55,7 @@ final class Throughput {
                 } catch (IllegalStateException failed) {
                     stuck.merge(e.getKey().name, 1, Integer::sum);
                     Bench.say("throughput %s: %s", e.getKey().name, failed.getMessage());
-                    if (e.getKey().isOurs()) {
+                    if (e.getKey().name.startsWith(Contender.OURS.name)) {
                         results.failed("throughput", failed.getMessage());
                     }
                 }
@@ -72,12 +72,13 @@ final class Throughput {
     private static List<Pair> pairs() {
         String ours = Contender.OURS.name;
         List<Pair> pairs = new ArrayList<>();
+        pairs.add(new Pair(ours, Contender.RAFT_PACKED.name));
         pairs.add(new Pair(ours, Contender.JGROUPS_TCP_PACKED.name));
         pairs.add(new Pair(ours, Contender.FLOOR.name));
         Bench.products().stream().skip(1).forEach(other -> pairs.add(new Pair(ours, other.name)));
         for (NumberType type : NumberType.values()) {
             String program = Contender.OURS.embedded(type).name;
-            for (Contender other : List.of(Contender.JGROUPS_TCP, Contender.JGROUPS_TCP_PACKED, Contender.FLOOR, Contender.OURS)) {
+            for (Contender other : List.of(Contender.RAFT, Contender.RAFT_PACKED, Contender.JGROUPS_TCP, Contender.FLOOR, Contender.OURS)) {
                 pairs.add(new Pair(program, other.name));
             }
             Bench.embedded(type).stream().skip(1).forEach(other -> pairs.add(new Pair(program, other.name)));
@@ -121,8 +122,8 @@ final class Throughput {
     private static Map<Contender, List<MadeReadings.Input>> inputsByContender(Scale scale) throws IOException {
         Map<Contender, List<MadeReadings.Input>> all = new LinkedHashMap<>();
         List<MadeReadings.Input> lines = MixedReadings.files(Bench.dir, 3, scale.floodLines());
-        for (Contender c : Bench.contenders(List.of(Contender.FLOOR, Contender.OURS, Contender.JGROUPS_TCP_PACKED),
-                Contender.OURS_TLS, Contender.JGROUPS_NIO_PACKED, Contender.JGROUPS_TCP, Contender.JGROUPS_NIO)) {
+        for (Contender c : Bench.contenders(List.of(Contender.FLOOR, Contender.OURS, Contender.RAFT_PACKED, Contender.RAFT),
+                Contender.OURS_TLS, Contender.JGROUPS_TCP_PACKED, Contender.JGROUPS_TCP)) {
             all.put(c, lines);
         }
         for (NumberType type : NumberType.values()) {
@@ -133,12 +134,6 @@ final class Throughput {
             }
         }
         return all;
-    }
-
-    /** Readings a second, with the faster transport of those that were measured. */
-    static double ofPackedJGroups(Results results) {
-        return Stream.of(Contender.JGROUPS_TCP_PACKED, Contender.JGROUPS_NIO_PACKED)
-                .mapToDouble(c -> results.get("throughput", c.name, "warm median")).filter(Double::isFinite).max().orElse(Double.NaN);
     }
 
     private static Run measure(Contender contender, List<MadeReadings.Input> inputs, Scale scale) throws Exception {

@@ -1,12 +1,10 @@
-<!-- tcp.xml as JGroups ships it, but: TCP_NIO2, tcp_nodelay, on loopback only, without state transfer, with SEQUENCER where
-     JGroups' own sequencer.xml has it, and without NON_BLOCKING_SENDS, which lets the bundler drop what a coordinator
-     passes on: with it floods came to a near stand-still of retransmissions. The 10 send buffers of the default drop too. -->
+<!-- The protocols of jgroups-raft's own raft.xml, without CLIENT, over the transport of jgroups-tcp.xml.
+     docs/benchmark.md gives the reasons for the settings of RAFT. -->
 <config xmlns="urn:org:jgroups">
-    <TCP_NIO2 bind_addr="${bench.host}"
+    <TCP bind_addr="${bench.host}"
          bind_port="${bench.port}"
          port_range="0"
          tcp_nodelay="true"
-         max_send_buffers="1024"
          diag.enabled="false"
          thread_pool.min_threads="0"
          thread_pool.max_threads="200"
@@ -19,13 +17,21 @@
     <FD_SOCK2 bind_addr="${bench.host}"/>
     <FD_ALL3 timeout="40s" interval="5s"/>
     <VERIFY_SUSPECT2 timeout="1.5s"/>
-    <BARRIER/>
     <pbcast.NAKACK2 use_mcast_xmit="false"/>
     <UNICAST3/>
     <pbcast.STABLE desired_avg_gossip="50s" max_bytes="4M"/>
+    <raft.NO_DUPES/>
     <pbcast.GMS print_local_addr="false" join_timeout="2s"/>
     <MFC max_credits="10M" min_threshold="0.4"/>
     <UFC max_credits="10M" min_threshold="0.4"/>
-    <SEQUENCER/>
-    <FRAG2 frag_size="60K"/>
+    <FRAG4 frag_size="60K"/>
+    <raft.ELECTION/>
+    <raft.RAFT members="${bench.members}"
+               log_class="org.jgroups.protocols.raft.FileBasedLog"
+               log_use_fsync="true"
+               max_log_size="100G"
+               max_log_cache_size="${c:131072}"
+               processing_queue_max_size="131072"
+               send_commits_immediately="${i:true}"/>
+    <raft.REDIRECT/>
 </config>

@@ -1,0 +1,86 @@
+package sensornet.bench;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.nio.file.Path;
+import java.util.concurrent.Semaphore;
+import org.jgroups.JChannel;
+import org.jgroups.View;
+import org.jgroups.protocols.BaseBundler;
+import org.jgroups.raft.RaftHandle;
+import org.jgroups.raft.StateMachine;
+
+/**
+ * A member of a jgroups-raft cluster, which writes a row once a majority has flushed the reading to its log. It does not retry failed
+ * calls, so it cannot take part in {@link Failover}.
+ *
+ * <p>It takes the arguments and properties of {@link JGroupsPeer}, and the ids of all members in the property {@code bench.members}.
+ */
+final class RaftPeer implements StateMachine {
+    /** The maximum number of a member's unanswered calls, if each has one reading. */
+    private static final int SINGLE_WINDOW = Integer.getInteger("w", 8_192);
+    /** The maximum number of a member's unanswered calls, if each has a batch. */
+    private static final int BATCH_WINDOW = Integer.getInteger("w", 256);
+    private static final int ROW_QUEUE = 16_384;
+    private static final int POLL_MILLIS = 10;
+
+    private final RowWriter rows;
+
+    private RaftPeer(RowWriter rows) {
+        this.rows = rows;
+    }
+
+    public static void main(String[] args) throws Exception {
+        String id = args[0];
+        Path directory = Path.of(args[1], id);
+        int batchSize = Integer.parseInt(args[2]);
+        JChannel channel = new JChannel(System.getProperty("x", "jgroups-raft.xml")).name(id);
+        RaftHandle handle = new RaftHandle(channel, new RaftPeer(new RowWriter(directory, ROW_QUEUE))).raftId(id);
+        handle.raft().logDir(directory.toString());
+        ((BaseBundler) channel.getProtocolStack().getTransport().getBundler()).dropWhenFull(false);
+        channel.connect("bench");
+        awaitCluster(handle);
+        Semaphore window = new Semaphore(batchSize == 1 ? SINGLE_WINDOW : BATCH_WINDOW);
+        new InputBlocks(System.in).forEachBatch(batchSize, readings -> {
+            window.acquire();
+            handle.setAsync(readings, 0, readings.length).whenComplete((response, failure) -> {
+                if (failure != null) {
+                    System.err.println("a call failed: " + failure);
+                    Runtime.getRuntime().halt(1);
+                }
+                window.release();
+            });
+        });
+        Thread.currentThread().join();
+    }
+
+    /** Prints each view, but the complete one only after the election, so that no load test includes the election. */
+    private static void awaitCluster(RaftHandle handle) throws InterruptedException {
+        int size = handle.raft().members().size();
+        View printed = null;
+        while (printed == null || printed.size() < size) {
+            View view = handle.channel().getView();
+            if (!view.equals(printed) && (view.size() < size || handle.leader() != null)) {
+                JGroupsPeer.print(view, view.size() < size ? view.getCoord() : handle.leader());
+                printed = view;
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
+    }
+
+    @Override
+    public byte[] apply(byte[] data, int offset, int length, boolean serializeResponse) throws InterruptedException {
+        rows.append(data, offset, offset + length);
+        return null;
+    }
+
+    @Override
+    public void readContentFrom(DataInput in) {
+        throw new UnsupportedOperationException("jgroups-raft.xml turns snapshots off");
+    }
+
+    @Override
+    public void writeContentTo(DataOutput out) {
+        throw new UnsupportedOperationException("jgroups-raft.xml turns snapshots off");
+    }
+}
