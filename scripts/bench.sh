@@ -1,7 +1,8 @@
 #!/bin/sh
 # The benchmark: compares the product with jgroups-raft and with bare sockets, in real processes on loopback.
-#   scripts/bench.sh [--quick] [--installed] [--only CONTENDER,...] [--against RELEASE|JAR,...] [--rounds N] [--minutes N] [SECTION...]
-# Sections by default: throughput failover year alarms idle start commands small restart site
+#   scripts/bench.sh [--quick] [--installed] [--only CONTENDER,...] [--against RELEASE|JAR,...] [--rounds N] [--minutes N]
+#                    [--thousands N] [--flush-delay MS] [SECTION...]
+# Sections by default: throughput failover year import alarms idle start commands small restart site
 # On request: latency delay crowd history logbook
 # Prints tables and writes them to target/bench. BENCH_DIR is the directory for the data of the peers (default target/bench/run).
 # See docs/benchmark.md.

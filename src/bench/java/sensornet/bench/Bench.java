@@ -21,6 +21,8 @@ public final class Bench {
     private static List<Contender> others = List.of();
     /** {@link Throughput} begins no round that would end later. */
     static int throughputMinutes = 15;
+    /** The readings that each process gets in one load test of {@link Throughput}. */
+    static int floodLines;
     /** Below it is everything that a run writes, but its results. */
     static Path dir;
 
@@ -28,8 +30,8 @@ public final class Bench {
         void run(Results results, Scale scale) throws Exception;
     }
 
-    private static final List<String> BY_DEFAULT = List.of("throughput", "failover", YearOnDisk.YEAR, AlarmDelays.SECTION, "idle", "start",
-            CommandTimes.SECTION, SmallHost.SECTION, StartBytes.SECTION, LargeSite.SECTION);
+    private static final List<String> BY_DEFAULT = List.of("throughput", "failover", YearOnDisk.YEAR, YearImport.SECTION,
+            AlarmDelays.SECTION, "idle", "start", CommandTimes.SECTION, SmallHost.SECTION, StartBytes.SECTION, LargeSite.SECTION);
     /** Whoever asks for a number of rounds wants them all. */
     private static final int MINUTES_FOR_ALL_ROUNDS = 24 * 60;
     private static final Map<String, Section> SECTIONS = new LinkedHashMap<>();
@@ -39,6 +41,7 @@ public final class Bench {
         SECTIONS.put("latency", Latency::run);
         SECTIONS.put("failover", Failover::run);
         SECTIONS.put(YearOnDisk.YEAR, YearOnDisk::run);
+        SECTIONS.put(YearImport.SECTION, YearImport::run);
         SECTIONS.put(AlarmDelays.SECTION, AlarmDelays::run);
         SECTIONS.put("idle", Idle::run);
         SECTIONS.put("start", StartUp::run);
@@ -62,6 +65,8 @@ public final class Bench {
         throughputMinutes = take(chosen, "--minutes", NUMBER).map(Integer::parseInt)
                 .orElse(chosen.contains("--rounds") ? MINUTES_FOR_ALL_ROUNDS : throughputMinutes);
         Scale scale = take(chosen, "--rounds", NUMBER).map(Integer::parseInt).map(preset::withRounds).orElse(preset);
+        floodLines = take(chosen, "--thousands", NUMBER).map(count -> 1_000 * Integer.parseInt(count)).orElse(scale.floodLines());
+        Optional<String> flushDelay = take(chosen, "--flush-delay", NUMBER);
         others = take(chosen, "--against", ".+").stream().flatMap(jars -> Stream.of(jars.split(","))).map(Contender::other).toList();
         boolean isInstalled = chosen.remove("--installed");
         for (Contender other : others) {
@@ -79,10 +84,14 @@ public final class Bench {
         String parent = System.getenv().getOrDefault("BENCH_DIR", "target/bench/run");
         dir = Files.createTempDirectory(Files.createDirectories(Path.of(parent).toAbsolutePath()), "bench");
         Runtime.getRuntime().addShutdownHook(new Thread(() -> Group.delete(dir)));
+        Results results = new Results();
+        if (flushDelay.isPresent()) {
+            delayFlushes(flushDelay.get());
+            results.put("machine", "each flush", "added delay", "ms", Integer.parseInt(flushDelay.get()));
+        }
         if (isInstalled) {
             install();
         }
-        Results results = new Results();
         for (Map.Entry<String, Section> e : SECTIONS.entrySet()) {
             if ((chosen.isEmpty() ? BY_DEFAULT : chosen).contains(e.getKey())) {
                 if (!BY_DEFAULT.contains(e.getKey())) { // those that write much do it themselves, for each measurement
@@ -108,6 +117,13 @@ public final class Bench {
         results.write(Path.of("target/bench/results.json"));
         Files.writeString(Path.of("target/bench/summary.md"), summary);
         System.exit(results.anyFailed() ? 1 : 0);
+    }
+
+    /** Delays each fsync and fdatasync of every process that starts from now on. */
+    private static void delayFlushes(String millis) throws Exception {
+        String library = dir.resolve("worn-card.so").toString();
+        new Node("gcc", dir, List.of("gcc", "-shared", "-fPIC", "-o", library, "src/test/resources/card/worn-card.c")).awaitSuccess(60);
+        Node.ENVIRONMENT.putAll(Map.of("LD_PRELOAD", library, "FLUSH_WHILE", library, "FLUSH_MS", millis));
     }
 
     private static void install() throws Exception {

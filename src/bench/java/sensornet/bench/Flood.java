@@ -60,7 +60,7 @@ final class Flood {
     }
 
     /** Every process has that many rows, and all have the same bytes: every contender promises one order. */
-    private static void verify(List<Node> nodes, List<String> sensors, long rows) throws Exception {
+    static void verify(List<Node> nodes, List<String> sensors, long rows) throws Exception {
         long found = 0;
         for (String sensor : sensors) {
             Path first = nodes.get(0).csv(sensor);

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
 
 /** One real process of a contender, seen from outside: its CSV files, its output, and what the system says of it. */
 final class Node {
+    /** Additional variables for every process. */
+    static final Map<String, String> ENVIRONMENT = new ConcurrentHashMap<>();
+
     private static final Pattern VIEW = Pattern.compile("Updated group view: .*leader=(\\S+) members=\\[(.*)]");
     private static final Pattern LISTENS = Pattern.compile("Listening on ([^ :]+):(\\d+)");
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
@@ -51,6 +55,7 @@ final class Node {
         // What the user's shell sets must not change what is measured.
         builder.environment().keySet().removeIf(k -> k.startsWith("PEER_") || k.startsWith("JAVA_")
                 || k.startsWith("JDK_JAVA") || k.equals("_JAVA_OPTIONS"));
+        builder.environment().putAll(ENVIRONMENT);
         process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
         RUNNING.add(process);
         if (ending) {

@@ -56,6 +56,8 @@ final class SummaryTables {
                 MarkdownTable.number(r.get(RuleCost.SECTION, OURS, RuleCost.WITH) / r.get(RuleCost.SECTION, OURS, RuleCost.WITHOUT)));
         table.row("three peers start and form a group", r.cell("start", OURS, StartUp.THREE));
         table.row("`peer status`", r.cell("start", OURS, StartUp.STATUS));
+        table.row("import of a year", r.cell(YearImport.SECTION, OURS, YearImport.IMPORT));
+        table.row("... a new host's copy of it", r.cell(YearImport.SECTION, OURS, YearImport.COPY));
         table.row("an idle process: memory", r.cell("idle", OURS, "rss"), r.cell("idle", Contender.FLOOR.name, "rss"));
         table.row("... share of a core", r.cell("idle", OURS, "cpu"), r.cell("idle", Contender.FLOOR.name, "cpu"));
         return table.toString();

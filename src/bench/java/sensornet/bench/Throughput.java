@@ -33,7 +33,7 @@ final class Throughput {
 
     static void run(Results results, Scale scale) throws Exception {
         long end = System.nanoTime() + Bench.throughputMinutes * 60_000_000_000L;
-        Map<Contender, List<MadeReadings.Input>> all = inputsByContender(scale);
+        Map<Contender, List<MadeReadings.Input>> all = inputsByContender();
         if (all.containsKey(Contender.OURS_TLS)) {
             Certificates.make();
         }
@@ -119,9 +119,9 @@ final class Throughput {
         return table.toString();
     }
 
-    private static Map<Contender, List<MadeReadings.Input>> inputsByContender(Scale scale) throws IOException {
+    private static Map<Contender, List<MadeReadings.Input>> inputsByContender() throws IOException {
         Map<Contender, List<MadeReadings.Input>> all = new LinkedHashMap<>();
-        List<MadeReadings.Input> lines = MixedReadings.files(Bench.dir, 3, scale.floodLines());
+        List<MadeReadings.Input> lines = MixedReadings.files(Bench.dir, 3, Bench.floodLines);
         for (Contender c : Bench.contenders(List.of(Contender.FLOOR, Contender.OURS, Contender.RAFT_PACKED, Contender.RAFT),
                 Contender.OURS_TLS, Contender.JGROUPS_TCP_PACKED, Contender.JGROUPS_TCP)) {
             all.put(c, lines);
@@ -129,7 +129,7 @@ final class Throughput {
         for (NumberType type : NumberType.values()) {
             List<Contender> programs = Bench.embedded(type);
             if (!programs.isEmpty()) {
-                List<MadeReadings.Input> inputs = MixedReadings.files(Bench.dir, 3, scale.floodLines(), type);
+                List<MadeReadings.Input> inputs = MixedReadings.files(Bench.dir, 3, Bench.floodLines, type);
                 programs.forEach(program -> all.put(program, inputs));
             }
         }
