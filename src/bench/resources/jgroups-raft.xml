@@ -30,8 +30,7 @@
                log_class="org.jgroups.protocols.raft.FileBasedLog"
                log_use_fsync="true"
                max_log_size="100G"
-               max_log_cache_size="${c:131072}"
-               processing_queue_max_size="131072"
-               send_commits_immediately="${i:true}"/>
+               max_log_cache_size="131072"
+               processing_queue_max_size="131072"/>
     <raft.REDIRECT/>
 </config>

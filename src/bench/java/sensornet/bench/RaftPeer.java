@@ -18,9 +18,11 @@ import org.jgroups.raft.StateMachine;
  */
 final class RaftPeer implements StateMachine {
     /** The maximum number of a member's unanswered calls, if each has one reading. */
-    private static final int SINGLE_WINDOW = Integer.getInteger("w", 8_192);
+    private static final int SINGLE_WINDOW = 8_192;
     /** The maximum number of a member's unanswered calls, if each has a batch. */
-    private static final int BATCH_WINDOW = Integer.getInteger("w", 256);
+    private static final int BATCH_WINDOW = 256;
+    /** This entry is shorter than any reading, and gets no row. */
+    private static final byte[] NO_OP = {0};
     private static final int ROW_QUEUE = 16_384;
     private static final int POLL_MILLIS = 10;
 
@@ -34,24 +36,53 @@ final class RaftPeer implements StateMachine {
         String id = args[0];
         Path directory = Path.of(args[1], id);
         int batchSize = Integer.parseInt(args[2]);
-        JChannel channel = new JChannel(System.getProperty("x", "jgroups-raft.xml")).name(id);
+        JChannel channel = new JChannel("jgroups-raft.xml").name(id);
         RaftHandle handle = new RaftHandle(channel, new RaftPeer(new RowWriter(directory, ROW_QUEUE))).raftId(id);
         handle.raft().logDir(directory.toString());
         ((BaseBundler) channel.getProtocolStack().getTransport().getBundler()).dropWhenFull(false);
         channel.connect("bench");
         awaitCluster(handle);
-        Semaphore window = new Semaphore(batchSize == 1 ? SINGLE_WINDOW : BATCH_WINDOW);
+        send(handle, batchSize);
+        Thread.currentThread().join();
+    }
+
+    private static void send(RaftHandle handle, int batchSize) throws Exception {
+        int size = windowSize(batchSize);
+        Semaphore window = new Semaphore(size);
         new InputBlocks(System.in).forEachBatch(batchSize, readings -> {
             window.acquire();
             handle.setAsync(readings, 0, readings.length).whenComplete((response, failure) -> {
                 if (failure != null) {
-                    System.err.println("a call failed: " + failure);
-                    Runtime.getRuntime().halt(1);
+                    fail(failure);
                 }
                 window.release();
+                if (window.availablePermits() == size) {
+                    announceCommit(handle);
+                }
             });
         });
-        Thread.currentThread().join();
+    }
+
+    /** Followers learn of a commit with the next entry. Without this one, they would write their last rows a second late. */
+    private static void announceCommit(RaftHandle handle) {
+        try {
+            handle.setAsync(NO_OP, 0, NO_OP.length);
+        } catch (Exception failure) {
+            fail(failure);
+        }
+    }
+
+    private static void fail(Throwable failure) {
+        System.err.println("a call failed: " + failure);
+        Runtime.getRuntime().halt(1);
+    }
+
+    private static int windowSize(int batchSize) {
+        String override = System.getenv("RAFT_WINDOW");
+        if (override != null) {
+            return Integer.parseInt(override);
+        }
+        return batchSize == 1 ? SINGLE_WINDOW : BATCH_WINDOW;
     }
 
     /** Prints each view, but the complete one only after the election, so that no load test includes the election. */
@@ -70,7 +101,9 @@ final class RaftPeer implements StateMachine {
 
     @Override
     public byte[] apply(byte[] data, int offset, int length, boolean serializeResponse) throws InterruptedException {
-        rows.append(data, offset, offset + length);
+        if (length > NO_OP.length) {
+            rows.append(data, offset, offset + length);
+        }
         return null;
     }
 
