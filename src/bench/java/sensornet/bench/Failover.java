@@ -201,7 +201,7 @@ final class Failover {
         feeds[index].finish();
         dead.put(feeds[index].source(), feeds[index]);
         Path csv = group.nodes.get(index).csv(Paced.SENSOR);
-        Files.deleteIfExists(csv);
+        Group.delete(csv.getParent()); // Releases up to 0.15.0 restart empty, so every contender does.
         group.start(index);
         group.awaitView();
         feed(index);
