@@ -327,7 +327,8 @@ final class Invariants {
         if (to < mine.last() && asItWas && source != peer) {
             JournalState theirs = source.protocol().journal();
             if (theirs.last() >= mine.last() && theirs.trimmed() <= mine.last() && theirs.viewAt(mine.last()).equals(mine.viewAt(mine.last()))) {
-                throw new Violation("G8-prefix-is-not-cut", peer + " cuts from " + mine.standing() + " to " + to
+                String invariant = to == 0 ? RepairLimits.PREFIX_FETCHED_AGAIN : "G8-prefix-is-not-cut";
+                throw new Violation(invariant, peer + " cuts from " + mine.standing() + " to " + to
                         + " although that is a prefix of the journal of " + source + ", " + theirs.standing());
             }
         }

@@ -17,6 +17,8 @@ final class RepairLimits {
     static final String OTHER_ORIGIN = "G12-origin";
     /** The invariant that a base has the counters of the origins that took the expired entries. */
     static final String BASE_COUNTERS = "retention-base-counters";
+    /** The invariant that a peer keeps a journal that is a prefix of its source's. With a wrong origin, it has to fetch everything again. */
+    static final String PREFIX_FETCHED_AGAIN = "G8-prefix-is-not-fetched-again";
     /** The invariant that a repaired journal stays repaired. */
     static final String HOLE_RETURNS = "G12-stays-repaired";
     /** The invariant that a repair restores rows in their order, if the CSV files may have rows from before a merge. */
@@ -72,7 +74,7 @@ final class RepairLimits {
 
     /** A repair that the running hash confirms has the right readings, but may have given them the wrong origins. */
     private boolean isGuessedOrigin(Violation violation) {
-        return mayGuessOrigin && Set.of(OTHER_ORIGIN, BASE_COUNTERS).contains(violation.invariant());
+        return mayGuessOrigin && Set.of(OTHER_ORIGIN, BASE_COUNTERS, PREFIX_FETCHED_AGAIN).contains(violation.invariant());
     }
 
     /** A startup has restored an unverified row from a CSV file with a flipped bit. */
