@@ -107,6 +107,7 @@ public final class EarlierRun {
         try {
             Path dataDir = newFolderIn(Files.createDirectories(all));
             Path target = Files.createDirectory(dataDir.resolve(directory.toFile().getName()));
+            List.of(all, dataDir, target).forEach(NewDirectories::forceName); // Otherwise a power failure could lose the moved files.
             for (String name : names) {
                 Files.move(directory.resolve(name), target.resolve(name));
             }

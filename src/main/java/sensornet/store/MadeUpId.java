@@ -104,7 +104,7 @@ public final class MadeUpId implements AutoCloseable {
 
     private static LockFile lock(Path directory) {
         try {
-            Files.createDirectories(directory);
+            NewDirectories.create(directory);
             LockFile opened = LockFile.tryOpen(directory.resolve(NAME),
                     file -> FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
             try {

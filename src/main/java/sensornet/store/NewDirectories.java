@@ -19,6 +19,22 @@ public final class NewDirectories {
         }
     }
 
+    /** Creates a directory and its missing parents, so that they survive a power failure. */
+    public static void create(Path path) throws IOException {
+        List<Path> made = new NewDirectories(path).missing;
+        Files.createDirectories(path);
+        made.forEach(NewDirectories::forceName);
+    }
+
+    /** Flushes the directory's entry in its parent, if the system allows that. */
+    static void forceName(Path directory) {
+        try {
+            RealDisk.force(directory.toAbsolutePath().resolveSibling(""));
+        } catch (IOException e) {
+            // A parent may be writable but not readable. That must not stop a startup, which may have no log yet.
+        }
+    }
+
     /** Removes the directories, except those that another process uses by now. */
     public void remove() throws IOException {
         try {

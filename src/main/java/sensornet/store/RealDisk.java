@@ -102,7 +102,7 @@ public class RealDisk implements Disk {
 
     @Override
     public void restore() throws IOException {
-        Files.createDirectories(directory);
+        NewDirectories.create(directory);
     }
 
     @Override
