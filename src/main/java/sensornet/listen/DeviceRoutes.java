@@ -52,7 +52,7 @@ final class DeviceRoutes {
     private volatile boolean hasRecorded;
     private volatile Refused refused;
 
-    /** @param timeout how long a request waits for the group to record its readings */
+    /** @param timeout how long a request waits for a group that commits nothing */
     DeviceRoutes(ListenSettings settings, UploadParser parser, UploadQueue queue, Duration timeout, Counters counters) {
         this.settings = settings;
         this.parser = parser;
@@ -182,7 +182,7 @@ final class DeviceRoutes {
         try {
             Upload upload = parse.get();
             // The timeout starts after parsing, so that a slow host can still handle a large batch.
-            queue.record(upload, settings, System.nanoTime() + timeout.toNanos());
+            queue.record(upload, settings, timeout);
             if (upload.size() > 0) {
                 hasRecorded = true;
             }

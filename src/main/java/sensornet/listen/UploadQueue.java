@@ -49,6 +49,8 @@ final class UploadQueue implements AutoCloseable {
     /** A round that lasts this long shows that the group is stalled. */
     private static final long STALL_MS = 500;
     private static final long IDLE_SECONDS = 2;
+    /** A request waits for at most this many timeouts, even if the group keeps committing other readings. */
+    private static final int MAX_TIMEOUTS = 15;
 
     /** A queued upload, and the result for which its request thread waits. */
     private static final class Ticket {
@@ -146,17 +148,18 @@ final class UploadQueue implements AutoCloseable {
     /**
      * Queues the upload, and blocks until every member has its readings.
      *
-     * @param deadline a {@link System#nanoTime} value
-     * @throws Rejection if any reading is refused, or is not confirmed by the deadline
+     * @param timeout how long to wait for a group that commits nothing
+     * @throws Rejection if any reading is refused, or is not confirmed in time
      */
-    void record(Upload upload, ListenSettings port, long deadline) {
+    void record(Upload upload, ListenSettings port, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         Ticket ticket = new Ticket(upload, port, sharing != null);
         try {
             if (!awaitRoom(ticket, deadline)) {
                 throw new Rejection(503, "too many readings wait for the group, and these were not taken: send them again");
             }
             waiting.add(ticket);
-            if (ticket.done.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            if (awaitDone(ticket, deadline, timeout)) {
                 if (ticket.failure != null) {
                     throw ticket.failure;
                 }
@@ -171,6 +174,26 @@ final class UploadQueue implements AutoCloseable {
         }
         throw new Rejection(503, "the group has not confirmed the readings in time: send them again; those with their own time are"
                 + " recorded once");
+    }
+
+    /**
+     * Waits beyond the deadline while the group is slow but not stalled. On a busy SD card, an upload needs several flushes in a row.
+     * After a 503, each retry would time out too, and would add a row if it has no timestamp.
+     */
+    private boolean awaitDone(Ticket ticket, long deadline, Duration timeout) throws InterruptedException {
+        long turnMs = ticket.upload.withoutTime() > 0 ? untilTurn(ticket) : 0; // An idle group commits nothing before this host's turn.
+        long nanos = deadline - System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(turnMs);
+        for (int i = 0; i < MAX_TIMEOUTS; i++) {
+            long before = submitter.committed();
+            if (ticket.done.await(nanos, TimeUnit.NANOSECONDS)) {
+                return true;
+            }
+            if (submitter.committed() == before) {
+                return false;
+            }
+            nanos = timeout.toNanos();
+        }
+        return false;
     }
 
     private boolean awaitRoom(Ticket ticket, long deadline) throws InterruptedException {

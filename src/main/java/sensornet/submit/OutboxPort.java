@@ -15,4 +15,7 @@ public interface OutboxPort {
      * before this call, and this peer's CSV files have caught up to that point.
      */
     BooleanSupplier barrier();
+
+    /** Returns the sequence number of the last committed reading. */
+    long committed();
 }

@@ -30,6 +30,13 @@ public final class ProtocolOutbox implements OutboxPort {
         }
     }
 
+    @Override
+    public long committed() {
+        synchronized (protocol.group()) {
+            return protocol.group().journal().committed();
+        }
+    }
+
     private final class Barrier implements BooleanSupplier {
         private final long counter;
         /**

@@ -70,6 +70,11 @@ public final class Submitter {
         return new Attempt(timeout).await(outbox.barrier());
     }
 
+    /** Returns the sequence number of the last committed reading, which stands still while the group is stalled. */
+    public long committed() {
+        return outbox.committed();
+    }
+
     /** The deadline and progress of one call to the submitter. */
     private final class Attempt {
         private final long deadline;

@@ -55,6 +55,11 @@ public final class MemoryRecord implements OutboxPort, PastReadings {
         return () -> hasCommitted(mark);
     }
 
+    @Override
+    public synchronized long committed() {
+        return committed;
+    }
+
     private synchronized boolean hasCommitted(int mark) {
         return committed >= mark;
     }
