@@ -22,8 +22,10 @@ import sensornet.status.Timeline;
 /** Runs a {@link Peer} until it exits. Handles stop signals, the service manager's watchdog, the exit code and failure messages. */
 final class PeerRun {
     private static final Logger LOG = LoggerFactory.getLogger(Peer.class);
-    /** The time limit for the whole shutdown hook: leaving the group, flushing the links and closing the files. */
-    private static final long STOP_TIMEOUT_MS = 8_000;
+    /** The time limit for the whole shutdown hook: leaving the group, flushing the links and closing the files on a slow disk. */
+    private static final long STOP_TIMEOUT_MS = 30_000;
+    /** The time limit for leaving the group, which is above that of {@link sensornet.group.Departure}. */
+    private static final long LEAVE_TIMEOUT_MS = 8_000;
 
     private record Exit(int code, String reason) {
     }
@@ -97,7 +99,7 @@ final class PeerRun {
     void giveUpUnlessExited() {
         CountDownLatch exited = new CountDownLatch(1);
         exit.thenRun(exited::countDown);
-        Threads.sleepUnless(exited, STOP_TIMEOUT_MS);
+        Threads.sleepUnless(exited, LEAVE_TIMEOUT_MS);
         exit.complete(new Exit(1, "it could not leave its group in time, so the other hosts will report it as failed"));
     }
 

@@ -26,7 +26,7 @@ final class Lifecycle {
     /** The wait for threads that were asked to end. */
     private static final long JOIN_MS = 500;
     /** The longest wait in {@link #close}, which matters only if the peer hangs. */
-    private static final long CLOSE_MS = 15_000;
+    private static final long CLOSE_MS = 35_000;
 
     private final PeerThreads threads = new PeerThreads(this::fail);
     private final Completions completions = new Completions(Thread.currentThread().getThreadGroup());

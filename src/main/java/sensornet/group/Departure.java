@@ -10,9 +10,17 @@ import sensornet.wire.Message;
  * <p>See "Graceful shutdown" in docs/protocol.md.
  */
 public final class Departure {
+    /** At shutdown, a disk that has finished nothing for this long counts as hung. A worn SD card can need three seconds for a flush. */
+    private static final long HUNG_DISK_MS = 5_000;
+    private static final long SLOW_DISK_MS = 500;
+    /** The time for a flush that is under way on a slow disk, and for the flush of the last readings. */
+    private static final long SLOW_DEADLINE_MS = 7_000;
+
     private final GroupView group;
     private boolean leaving;
     private long deadline;
+    private long slowDeadline;
+    private boolean isDiskSlow;
     /** The journal holds all own readings up to this number; 0 until it does. */
     private long goal;
 
@@ -25,6 +33,7 @@ public final class Departure {
         if (!leaving) {
             leaving = true;
             deadline = group.now() + Math.min(1_000, group.settings().electionTimeoutMs());
+            slowDeadline = group.now() + SLOW_DEADLINE_MS;
         }
     }
 
@@ -41,7 +50,14 @@ public final class Departure {
             goal = group.journal().last(); // not the moving end: others' streams need not fall silent for a leader to go
         }
         boolean delivered = outboxEmpty && group.journal().committed() >= goal;
-        return group.now() >= deadline || outboxEmpty && group.view() == null || delivered && group.active();
+        isDiskSlow |= group.journal().standsStillFor() >= SLOW_DISK_MS;
+        return isTimeOver() || outboxEmpty && group.view() == null || delivered && group.active();
+    }
+
+    /** A slow disk gets more time, because the CSV files would otherwise lack the last readings until the next startup. */
+    private boolean isTimeOver() {
+        boolean waitsForDisk = isDiskSlow && group.ordering() && group.journal().standsStillFor() < HUNG_DISK_MS;
+        return group.now() >= (waitsForDisk ? slowDeadline : deadline);
     }
 
     /** Sends LEAVE to the peers that have to know. */

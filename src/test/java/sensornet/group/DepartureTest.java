@@ -25,11 +25,39 @@ class DepartureTest {
     @Test
     void aPeerThatCannotDeliverGoesAfterASecond() {
         peer.install(A, A, B);
+        peer.diskIsDone();
         departure.begin();
         peer.pass(999);
         assertFalse(departure.isDue(false));
         peer.pass(1);
         assertTrue(departure.isDue(false));
+    }
+
+    @Test
+    void peerWaitsSevenSecondsForASlowDisk() {
+        leaveWithAFlushUnderWay();
+        peer.pass(3_000);
+        assertFalse(departure.isDue(true));
+        peer.diskIsDone();
+        peer.pass(3_999);
+        assertFalse(departure.isDue(true));
+        peer.pass(1);
+        assertTrue(departure.isDue(true));
+    }
+
+    @Test
+    void peerWaitsFiveSecondsForAHungDisk() {
+        leaveWithAFlushUnderWay();
+        peer.pass(4_999);
+        assertFalse(departure.isDue(true));
+        peer.pass(1);
+        assertTrue(departure.isDue(true));
+    }
+
+    private void leaveWithAFlushUnderWay() {
+        peer.install(A, A, B);
+        peer.group().journal().append(new Entries(1, GroupFixture.run(B, 1, 1)));
+        departure.begin();
     }
 
     /** They are ordered after others that came before them. */
