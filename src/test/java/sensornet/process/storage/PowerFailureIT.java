@@ -87,7 +87,7 @@ class PowerFailureIT {
     private void startGroup() throws IOException {
         int port = Peers.freeTcpPort();
         listener = new DevicePort(start("a", PeerProcess.Launch.PLAIN, "own=listen:" + port), port);
-        embedded = start("b", SubmittingProgram.LAUNCH, "none");
+        embedded = start("b", StdinSubmitter.LAUNCH, "none");
         reader = start("c", PeerProcess.Launch.PLAIN, "stdin");
         Await.until("the embedded peer has joined", () -> embedded.console().contains("members [a, b, c]"));
         Await.until("the daemons have joined", () -> List.of(listener.peer(), reader).stream()

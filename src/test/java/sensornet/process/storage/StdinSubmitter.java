@@ -12,11 +12,11 @@ import sensornet.embed.EmbeddedPeer;
 import sensornet.process.PeerProcess;
 
 /** A program with an embedded peer. It submits a reading for each sensor id on stdin, and closes the peer at the end of the input. */
-final class SubmittingProgram {
+final class StdinSubmitter {
     static final PeerProcess.Launch LAUNCH = PeerProcess.Launch.of("-cp",
-            PeerProcess.JAR + File.pathSeparator + Path.of("target", "test-classes"), SubmittingProgram.class.getName());
+            PeerProcess.JAR + File.pathSeparator + Path.of("target", "test-classes"), StdinSubmitter.class.getName());
 
-    private SubmittingProgram() {
+    private StdinSubmitter() {
     }
 
     public static void main(String[] options) throws IOException, InterruptedException, PeerFailure {
