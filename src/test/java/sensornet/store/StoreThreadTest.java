@@ -73,19 +73,22 @@ class StoreThreadTest {
         assertEquals(0, f.events.stored);
     }
 
-    /** Carries out one batch after two stored entries; returns the rows that stood in the file when the batch was acknowledged. */
+    /** Carries out one batch after two stored entries; returns the rows that were written and announced before its acknowledgement. */
     private static long rowsAhead(StoreOp... batch) throws IOException {
         StoreFixture f = new StoreFixture();
         f.append(1, StoreFixture.run(StoreFixture.A, 1, 2));
         f.finish();
         AtomicLong rows = new AtomicLong(-1);
+        AtomicLong announced = new AtomicLong();
         RecordedEvents events = new RecordedEvents() {
             @Override
             public void onStored(long operations) {
-                rows.set(f.csv("s1") == null ? 0 : f.csv("s1").lines().count() - 1);
+                long written = f.csv("s1") == null ? 0 : f.csv("s1").lines().count() - 1;
+                rows.set(written == announced.get() ? written : -1);
             }
         };
         try (StoreThread thread = new StoreThread(f.store, events)) {
+            thread.onDelivered(() -> announced.set(thread.deliveredUpTo()));
             List.of(batch).forEach(thread::offer);
             thread.start();
         }
