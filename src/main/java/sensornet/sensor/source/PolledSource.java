@@ -90,6 +90,13 @@ public final class PolledSource implements SensorSource {
         }
     }
 
+    /** Reads the sensor once, for a caller that has its own schedule. Returns whether there was a reading. */
+    public boolean readOnce(ReadingSink sink) throws InterruptedException, IOException {
+        boolean hasReading = ask(sink);
+        out.drainTo(sink);
+        return hasReading;
+    }
+
     private boolean burst(ReadingSink sink) throws InterruptedException, IOException {
         long began = nanos.getAsLong();
         boolean something = true;
