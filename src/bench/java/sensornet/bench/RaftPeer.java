@@ -20,7 +20,7 @@ final class RaftPeer implements StateMachine {
     /** The maximum number of a member's unanswered calls, if each has one reading. */
     private static final int SINGLE_WINDOW = 8_192;
     /** The maximum number of a member's unanswered calls, if each has a batch. */
-    private static final int BATCH_WINDOW = 256;
+    private static final int BATCH_WINDOW = 1_024;
     /** This entry is shorter than any reading, and gets no row. */
     private static final byte[] NO_OP = {0};
     private static final int ROW_QUEUE = 16_384;
@@ -47,7 +47,7 @@ final class RaftPeer implements StateMachine {
     }
 
     private static void send(RaftHandle handle, int batchSize) throws Exception {
-        int size = windowSize(batchSize);
+        int size = batchSize == 1 ? SINGLE_WINDOW : BATCH_WINDOW;
         Semaphore window = new Semaphore(size);
         new InputBlocks(System.in).forEachBatch(batchSize, readings -> {
             window.acquire();
@@ -75,14 +75,6 @@ final class RaftPeer implements StateMachine {
     private static void fail(Throwable failure) {
         System.err.println("a call failed: " + failure);
         Runtime.getRuntime().halt(1);
-    }
-
-    private static int windowSize(int batchSize) {
-        String override = System.getenv("RAFT_WINDOW");
-        if (override != null) {
-            return Integer.parseInt(override);
-        }
-        return batchSize == 1 ? SINGLE_WINDOW : BATCH_WINDOW;
     }
 
     /** Prints each view, but the complete one only after the election, so that no load test includes the election. */
