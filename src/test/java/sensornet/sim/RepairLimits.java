@@ -17,7 +17,7 @@ final class RepairLimits {
     static final String OTHER_ORIGIN = "G12-origin";
     /** The invariant that a base has the counters of the origins that took the expired entries. */
     static final String BASE_COUNTERS = "retention-base-counters";
-    /** The invariant that a peer keeps a journal that is a prefix of its source's. With a wrong origin, it has to fetch everything again. */
+    /** The invariant that a peer keeps a prefix of its source's journal. With a wrong origin, it has to fetch everything again. */
     static final String PREFIX_FETCHED_AGAIN = "G8-prefix-is-not-fetched-again";
     /** The invariant that a repaired journal stays repaired. */
     static final String HOLE_RETURNS = "G12-stays-repaired";
