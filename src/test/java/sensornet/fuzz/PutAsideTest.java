@@ -28,6 +28,13 @@ class PutAsideTest {
     }
 
     @Test
+    void heldReadingsAreStillAcceptedWhenTheStoreFails() {
+        peer.protocol.beforeStoreFailure(() -> assertTrue(peer.offer(READING)));
+        peer.protocol.onStoreFailed("the disk failed");
+        assertPutAside("the disk failed; 1 readings");
+    }
+
+    @Test
     void aPeerWhoseStoreFailedGivesThemToTheDiskAllTheSame() {
         assertTrue(peer.offer(READING));
         peer.protocol.onStoreFailed("the disk failed");

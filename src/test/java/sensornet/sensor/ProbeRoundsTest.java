@@ -69,6 +69,13 @@ class ProbeRoundsTest {
     }
 
     @Test
+    void readingThatTheFilterDropsIsNotSubmitted() throws InterruptedException {
+        rounds = new ProbeRounds(Duration.ofSeconds(15), sink -> (payloads, count) -> { }, (payloads, count) -> runs.add("any"), () -> 0);
+        answer(0, rounds.join(), "a");
+        assertThat(runs).isEmpty();
+    }
+
+    @Test
     void failedReadCompletesTheRound() throws InterruptedException {
         List<Probe> probes = join(2);
         answer(800, probes.get(0), "a");

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.journal.StoreOp;
@@ -113,6 +114,21 @@ class StoreThreadTest {
         assertEquals(1, f.events.failures.size());
         f.reopen();
         assertEquals(List.of("a:1", "a:2"), f.kept(1_000));
+    }
+
+    /** A host with one reading every 15 s is usually stopped after such a pause. */
+    @Test
+    @Tag("long")
+    void closeAfterALongPauseStillWaitsForTheStore() throws Exception {
+        StoreFixture f = new StoreFixture();
+        StoreThread thread = new StoreThread(f.store, f.events, () -> 0);
+        thread.start();
+        await("a long pause", () -> System.nanoTime() - thread.lastProgressNanos() > Duration.ofMillis(5_500).toNanos());
+        for (int n = 1; n <= 5_000; n++) {
+            thread.offer(append(n));
+        }
+        thread.close();
+        assertEquals(5_000, f.events.stored);
     }
 
     @Test
