@@ -19,6 +19,7 @@ final class DeviceConnection {
     private static final RateLimitedLog DEFECTS = new RateLimitedLog(LOG, 1, Duration.ofMinutes(10));
     private static final Duration IDLE = Duration.ofSeconds(75);
     private static final Duration LINGER = Duration.ofSeconds(2);
+    private static final Duration HANG_UP_CHECK = Duration.ofMillis(25);
     private static final Duration MEMORY_WAIT = Duration.ofSeconds(2);
     /** Every 50,000 bytes received extend a request's deadline by one second. */
     private static final long NANOS_PER_BYTE = 20_000;
@@ -76,7 +77,7 @@ final class DeviceConnection {
         try {
             RequestHead read = reader.head();
             head = read;
-            answer = routes.answer(head, ifLarge -> body(reader, read, ifLarge));
+            answer = routes.answer(head, ifLarge -> body(reader, read, ifLarge), () -> hasHungUp(reader));
         } catch (Rejection e) {
             answer = routes.rejected(head, e, client());
         } catch (SocketTimeoutException e) {
@@ -110,6 +111,18 @@ final class DeviceConnection {
         memory.release(spare);
         reserved -= spare;
         return body;
+    }
+
+    /** Only a read shows that a socket has ended. A request that follows stays in the reader's buffer. */
+    private boolean hasHungUp(RequestReader reader) {
+        setDeadline(HANG_UP_CHECK, 0);
+        try {
+            return !reader.awaitRequest();
+        } catch (SocketTimeoutException e) {
+            return false;
+        } catch (IOException e) {
+            return true;
+        }
     }
 
     private void reserve(int bytes) {

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -48,6 +49,7 @@ final class DeviceRoutes {
     private final UploadQueue queue;
     private final Duration timeout;
     private final Counters counters;
+    private final Retries retries = new Retries(System::nanoTime);
     private final RateLimitedLog log = new RateLimitedLog(LOG, 3, Duration.ofMinutes(10));
     private volatile boolean hasRecorded;
     private volatile Refused refused;
@@ -61,14 +63,18 @@ final class DeviceRoutes {
         this.counters = counters;
     }
 
-    /** Handles a request and returns the success response. Every error response is thrown as a {@link Rejection}. */
-    DeviceAnswer answer(RequestHead head, BodySource body) throws IOException {
+    /**
+     * Handles a request and returns the success response. Every error response is thrown as a {@link Rejection}.
+     *
+     * @param hasHungUp whether the device has closed its connection since it sent the body
+     */
+    DeviceAnswer answer(RequestHead head, BodySource body, BooleanSupplier hasHungUp) throws IOException {
         String path = head.path();
         if (INFLUX_WRITES.contains(path)) {
-            return write(head, body);
+            return write(head, body, hasHungUp);
         }
         if (path.startsWith(IN) || UNNAMED.contains(path)) {
-            return in(head, path.startsWith(IN) ? path.substring(IN.length()) : null, body);
+            return in(head, path.startsWith(IN) ? path.substring(IN.length()) : null, body, hasHungUp);
         }
         // InfluxDB clients call these paths before they write. The responses reveal nothing about the group, so no token is needed.
         DeviceAnswer answer = switch (path) {
@@ -83,7 +89,7 @@ final class DeviceRoutes {
         return answer;
     }
 
-    private DeviceAnswer write(RequestHead head, BodySource body) throws IOException {
+    private DeviceAnswer write(RequestHead head, BodySource body, BooleanSupplier hasHungUp) throws IOException {
         Map<String, String> query = FormFields.parse(head.query());
         if (!isAllowed(head, query) && !settings.token().isValue(query.getOrDefault("p", ""))) {
             throw unauthorized();
@@ -97,7 +103,7 @@ final class DeviceRoutes {
             throw new Rejection(400, "precision " + Texts.shown(precision) + " must be ns, us, ms, s, m or h");
         }
         byte[] lines = body.read(null);
-        Upload upload = record(() -> parser.influx(lines, PRECISIONS.get(precision)));
+        Upload upload = record(() -> parser.influx(lines, PRECISIONS.get(precision)), hasHungUp);
         if (upload.partial() != null) {
             throw new Rejection(400, upload.partial());
         }
@@ -105,7 +111,7 @@ final class DeviceRoutes {
     }
 
     /** Handles a form, text or weather station upload. {@code sensor} is the id in the path, or null if there is none. */
-    private DeviceAnswer in(RequestHead head, String sensor, BodySource source) throws IOException {
+    private DeviceAnswer in(RequestHead head, String sensor, BodySource source, BooleanSupplier hasHungUp) throws IOException {
         Map<String, String> fields = FormFields.parse(head.query());
         boolean isAllowed = isAllowed(head, fields);
         byte[] body = source.read(isAllowed ? null : unauthorized()); // The token may be in a small form body.
@@ -124,7 +130,7 @@ final class DeviceRoutes {
         }
         if (isForm && WeatherUpload.is(fields)) {
             WeatherUpload station = new WeatherUpload(sensor, settings.sensor(), fields);
-            record(() -> parser.station(station));
+            record(() -> parser.station(station), hasHungUp);
             return DeviceAnswer.text(200, "success"); // Wunderground clients expect exactly this word.
         }
         Map<String, String> values = fields;
@@ -132,7 +138,7 @@ final class DeviceRoutes {
         if (!isForm) {
             values.forEach((name, value) -> checkBesideBody(name, value, sensor));
         }
-        Upload upload = record(() -> isForm ? parser.values(sensor, values) : parser.text(sensor, body));
+        Upload upload = record(() -> isForm ? parser.values(sensor, values) : parser.text(sensor, body), hasHungUp);
         return DeviceAnswer.text(200, "ok" + (upload.remark() == null ? "" : ", but " + upload.remark()));
     }
 
@@ -178,11 +184,11 @@ final class DeviceRoutes {
         return new Rejection(401, "the token is missing or wrong: send it as Authorization: Bearer TOKEN, as a password, or as ?token=");
     }
 
-    private Upload record(Supplier<Upload> parse) {
+    private Upload record(Supplier<Upload> parse, BooleanSupplier hasHungUp) {
         try {
             Upload upload = parse.get();
             // The timeout starts after parsing, so that a slow host can still handle a large batch.
-            queue.record(upload, settings, timeout);
+            retries.recordOnce(upload, hasHungUp, ifSlow -> queue.record(upload, settings, timeout, ifSlow));
             if (upload.size() > 0) {
                 hasRecorded = true;
             }

@@ -2,13 +2,14 @@ package sensornet.listen;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.zip.CRC32C;
 import sensornet.payload.Payload;
 import sensornet.payload.Scan;
 import sensornet.payload.Times;
 
 /** The readings of one request, as payloads in one array. One thread fills it, and then hands it to another. */
 final class Upload {
-    /** Marks a reading that this host timestamped. Without a timestamp from the device, a resent copy cannot be recognised. */
+    /** Marks a reading that this host timestamped. Without a timestamp from the device, the history cannot recognise a resent copy. */
     static final long NO_OWN_TIME = Long.MIN_VALUE;
     /** The maximum total payload size. Payloads can outgrow the body, as when short CSV rows follow a header with many names. */
     static final int MAX_BYTES = 6 << 20;
@@ -98,6 +99,19 @@ final class Upload {
     /** The greatest {@link #ownTime}. */
     long latest() {
         return latest;
+    }
+
+    /** Returns a checksum of the readings without the timestamps that this host added, so that a resent copy has the same. */
+    long contentHash() {
+        CRC32C hash = new CRC32C();
+        for (int i = 0; i < size; i++) {
+            int end = starts[i + 1];
+            int time = Scan.indexOf(bytes, starts[i] + ID_START, end, Payload.BAR) + 1;
+            int rest = times[i] == NO_OWN_TIME ? Scan.indexOf(bytes, time, end, Payload.BAR) : time;
+            hash.update(bytes, starts[i], time - starts[i]);
+            hash.update(bytes, rest, end - rest);
+        }
+        return hash.getValue();
     }
 
     /** Marks that a retry after a 503 cannot be relied on to deliver these readings. */

@@ -149,9 +149,10 @@ final class UploadQueue implements AutoCloseable {
      * Queues the upload, and blocks until every member has its readings.
      *
      * @param timeout how long to wait for a group that commits nothing
+     * @param ifSlow is run once if the upload is still unconfirmed after {@link #STALL_MS}
      * @throws Rejection if any reading is refused, or is not confirmed in time
      */
-    void record(Upload upload, ListenSettings port, Duration timeout) {
+    void record(Upload upload, ListenSettings port, Duration timeout, Runnable ifSlow) {
         long deadline = System.nanoTime() + timeout.toNanos();
         Ticket ticket = new Ticket(upload, port, sharing != null);
         try {
@@ -159,6 +160,9 @@ final class UploadQueue implements AutoCloseable {
                 throw new Rejection(503, "too many readings wait for the group, and these were not taken: send them again");
             }
             waiting.add(ticket);
+            if (!ticket.done.await(STALL_MS, TimeUnit.MILLISECONDS)) {
+                ifSlow.run();
+            }
             if (awaitDone(ticket, deadline, timeout)) {
                 if (ticket.failure != null) {
                     throw ticket.failure;

@@ -6,6 +6,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import sensornet.FreePorts;
@@ -32,10 +33,15 @@ public record DevicePort(PeerProcess peer, int port) {
 
     /** The status of the answer. */
     public int post(String path, String body) {
+        return post(path, body, Await.PATIENCE);
+    }
+
+    /** Hangs up and throws if the response takes longer than the timeout. */
+    public int post(String path, String body, Duration timeout) {
         try {
             HttpURLConnection request = (HttpURLConnection) URI.create("http://127.0.0.1:" + port + path).toURL().openConnection();
             request.setDoOutput(true);
-            request.setReadTimeout((int) Await.PATIENCE.toMillis());
+            request.setReadTimeout((int) timeout.toMillis());
             request.setRequestProperty("Content-Type", "text/plain");
             request.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
             int status = request.getResponseCode();

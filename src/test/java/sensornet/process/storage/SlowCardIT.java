@@ -1,11 +1,14 @@
 package sensornet.process.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -41,6 +44,19 @@ class SlowCardIT {
             sensor.shutdownNow();
         }
         assertEquals(List.of(1, 1), List.of(peer.csv().rowCount("untimed"), peer.csv().rowCount("timed")));
+    }
+
+    @Test
+    void deviceThatGivesUpAndRetriesWithoutATimestampGetsOneRow() throws IOException {
+        int port = Peers.freeTcpPort();
+        PeerProcess peer = start(SLOW_MS, "--sensor", "own=listen:" + port);
+        DevicePort device = new DevicePort(peer, port);
+        assertThatThrownBy(() -> device.post("/in/untimed", "temp=1", Duration.ofSeconds(2)))
+                .hasCauseInstanceOf(SocketTimeoutException.class);
+        assertEquals(200, device.post("/in/untimed", "temp=1"));
+        assertEquals(1, peer.csv().rowCount("untimed"));
+        assertEquals(200, device.post("/in/untimed", "temp=1"));
+        assertEquals(2, peer.csv().rowCount("untimed"));
     }
 
     @Test
