@@ -8,7 +8,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Recognises the retries of a device that gives up before a slow group has confirmed its upload. Without timestamps, each would add a row.
+ * Recognises the retries of a device that gives up before a slow group has confirmed its upload. Each retry would be as slow as the
+ * first attempt, and would add a row if it has no timestamp.
  *
  * <p>An upload is a retry if it equals the sensor's previous one, whose device waited for the response and then hung up. A device that
  * hangs up at once never reads a response, so its equal uploads are new readings. Thread-safe.
@@ -73,7 +74,7 @@ final class Retries {
      * @param hasHungUp whether the device has closed its connection; is called by one thread at a time, and only before this method returns
      */
     void recordOnce(Upload upload, BooleanSupplier hasHungUp, Recording recording) {
-        if (upload.withoutTime() == 0) {
+        if (upload.size() == 0) {
             recording.run(() -> { });
             return;
         }

@@ -121,6 +121,22 @@ class RetriesTest {
     }
 
     @Test
+    void uploadWithItsOwnTimestampIsARetryOnlyIfThatIsEqualToo() {
+        for (String second : List.of("00", "01", "01")) {
+            byte[] payload = ("DATA|door|2026-01-01T00:00:" + second + "Z|1||").getBytes(UTF_8);
+            Upload upload = new Upload();
+            upload.add(payload, 0, payload.length, true);
+            AtomicBoolean isClosed = new AtomicBoolean();
+            retries.recordOnce(upload, isClosed::get, ifSlow -> {
+                rows.add(second);
+                ifSlow.run();
+                isClosed.set(true);
+            });
+        }
+        assertThat(rows).containsExactly("00", "01");
+    }
+
+    @Test
     void equalUploadAfterALongPauseIsTheNextReading() {
         send("door", 1, HangsUp.AFTER_WAITING);
         now += TimeUnit.SECONDS.toNanos(5);
