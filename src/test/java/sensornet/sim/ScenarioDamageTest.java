@@ -97,6 +97,8 @@ class ScenarioDamageTest {
                 group.crash(restarted);
                 group.start(restarted);
                 group.awaitView(ALL);
+            } else if (step == 38) {
+                group.run(61_000); // A lost end of less than a minute is taken for a power failure, and is not restored.
             }
             group.feed(ALL[step % 2], 2);
             rows += 2;
@@ -110,7 +112,7 @@ class ScenarioDamageTest {
             Map<String, byte[]> files = group.host(host).disk().backup();
             byte[] journal = files.get("journal");
             spoil(journal, random);
-            files.put("journal", Arrays.copyOf(journal, random.nextBoolean() ? journal.length : random.nextInt(journal.length)));
+            files.put("journal", Arrays.copyOf(journal, random.nextBoolean() ? journal.length : random.nextInt(journal.length - 1_000)));
             group.host(host).disk().restore(files);
         }
         group.split(random.nextBoolean() ? "A | B | C" : "A B | C");

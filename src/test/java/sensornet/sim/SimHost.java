@@ -346,7 +346,8 @@ final class SimHost {
     private void checkShownRowsAreFlushed() {
         long mustSurvive = Math.min(shown, journal.written()); // A cut that was under way has kept the other rows.
         if (sim.plan.honoursFlushes() && mustSurvive > journal.synced()) {
-            throw new Violation("G5-safe-delivery", this + " loses power with " + mustSurvive + " rows shown and " + journal.synced() + " flushed");
+            throw new Violation("G5-safe-delivery",
+                    this + " loses power with " + mustSurvive + " rows shown and " + journal.synced() + " flushed");
         }
     }
 
