@@ -1,6 +1,7 @@
 package sensornet.group;
 
 import java.util.List;
+import sensornet.journal.StoreEvents;
 import sensornet.model.Member;
 import sensornet.wire.Message;
 
@@ -10,8 +11,6 @@ import sensornet.wire.Message;
  * <p>See "Graceful shutdown" in docs/protocol.md.
  */
 public final class Departure {
-    /** At shutdown, a disk that has finished nothing for this long counts as hung. A worn SD card can need three seconds for a flush. */
-    private static final long HUNG_DISK_MS = 5_000;
     private static final long SLOW_DISK_MS = 500;
     /** The time for a flush that is under way on a slow disk, and for the flush of the last readings. */
     private static final long SLOW_DEADLINE_MS = 7_000;
@@ -56,7 +55,7 @@ public final class Departure {
 
     /** A slow disk gets more time, because the CSV files would otherwise lack the last readings until the next startup. */
     private boolean isTimeOver() {
-        boolean waitsForDisk = isDiskSlow && group.ordering() && group.journal().standsStillFor() < HUNG_DISK_MS;
+        boolean waitsForDisk = isDiskSlow && group.ordering() && group.journal().standsStillFor() < StoreEvents.HUNG_DISK_MS;
         return group.now() >= (waitsForDisk ? slowDeadline : deadline);
     }
 

@@ -22,6 +22,7 @@ import sensornet.sensor.limit.SensorLimit;
 import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.SensorOption;
 import sensornet.sensor.source.SensorOptions;
+import sensornet.shared.threads.PeerSharing;
 import sensornet.submit.KnownReadings;
 import sensornet.submit.MemoryRecord;
 import sensornet.submit.Submitter;
@@ -42,11 +43,16 @@ final class ListenerRig implements AutoCloseable {
 
     /** @param token null for none */
     ListenerRig(Path empty, MemoryRecord record, String token, String... options) throws IOException {
+        this(empty, record, null, settings(token, options));
+    }
+
+    /** @param sharing null if no other host receives the same readings */
+    ListenerRig(Path empty, MemoryRecord record, PeerSharing sharing, ListenSettings settings) throws IOException {
         this.record = record;
         limit = new SensorLimit(empty, 20_000, () -> true);
         queue = new UploadQueue(new Submitter(record, limit, new KnownReadings(record)), new LatestTimes(record, tail(record)),
-                new RecalibratedRepeats(new KnownReadings(record), List.of()), null, () -> { });
-        settings = settings(token, options);
+                new RecalibratedRepeats(new KnownReadings(record), List.of()), sharing, () -> { });
+        this.settings = settings;
         parser = new UploadParser(settings, CLOCK, FormerIds.NONE, count -> { });
         serve(DeviceServer.Bounds.DEFAULT, Duration.ofSeconds(30));
     }

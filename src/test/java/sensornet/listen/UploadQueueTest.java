@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -28,6 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 import sensornet.base.LogLines;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.PastReadings;
+import sensornet.logbook.MemoryLogbooks;
+import sensornet.process.Await;
+import sensornet.shared.threads.PeerSharing;
 import sensornet.submit.MemoryRecord;
 
 /** When a request is answered, and what a repeat does. */
@@ -89,6 +94,31 @@ class UploadQueueTest {
         assertStatus(200, rig.get("/in/a?temp=2"));
         assertEquals(List.of("a now temperature_c=1", "a now temperature_c=2", "c 2026-01-01T00:00:00Z temperature_c=0.00",
                 "a now temperature_c=2"), rig.rows());
+    }
+
+    @Test
+    @Tag("long")
+    void waitingForThisHostsTurnDoesNotCountTowardsTheTimeout() throws IOException {
+        Duration timeout = Duration.ofSeconds(2);
+        List<String> hosts = List.of("a", "b", "c", "d", "e");
+        MemoryLogbooks group = new MemoryLogbooks(() -> 0);
+        List<PeerSharing> all = hosts.stream().map(host -> new PeerSharing(host, group.host(host))).toList();
+        try {
+            group.view(hosts.toArray(String[]::new));
+            all.forEach(PeerSharing::listen);
+            all.forEach(PeerSharing::start);
+            Await.until("a host's turn comes after the timeout", () -> {
+                group.settle();
+                return all.stream().anyMatch(host -> host.holdMs() > timeout.toMillis());
+            });
+            PeerSharing last = Collections.max(all, Comparator.comparingLong(PeerSharing::holdMs));
+            try (ListenerRig shared = new ListenerRig(dir, new MemoryRecord(), last, ListenerRig.settings(null, "shared=true"))) {
+                shared.serve(DeviceServer.Bounds.DEFAULT, timeout);
+                assertStatus(200, shared.get("/in/a?temp=1"));
+            }
+        } finally {
+            all.forEach(PeerSharing::close);
+        }
     }
 
     /** The first reading is in the outbox already, and the second is from a weather station. */
