@@ -112,8 +112,10 @@ public final class EarlierRun {
                 Files.move(directory.resolve(name), target.resolve(name));
             }
             new RealDisk(target).forceDirectory();
+            // In another group, the files would merge with that group's history.
+            String group = mark.map(earlier -> "--group " + earlier.group()).orElse("and the --group that they belong to");
             LOG.warn("{}: moved the files that were there to {}, because this startup does not continue them. To use them, give"
-                    + " --data-dir {} --peer-id {} --keep-data", directory, target, dataDir, target.toFile().getName());
+                    + " --data-dir {} --peer-id {} --keep-data {}", directory, target, dataDir, target.toFile().getName(), group);
         } catch (IOException e) {
             throw new IOException("data directory " + directory + " has files that cannot be moved into " + all + " ("
                     + DataDirectory.reason(e) + "); nothing was deleted; give --keep-data, or choose another --peer-id or --data-dir", e);

@@ -65,6 +65,7 @@ class DefaultRestartIT {
         stop(awaitRows(peers.startQuick("a", MOCK), 1));
         PeerProcess real = feed(peers.start("a"), Readings.lines("a", 1, 2), 2);
         real.awaitLogged("moved the files that were there to " + aside().resolve("1/a"));
+        real.awaitLogged("--peer-id a --keep-data --group sensors");
         assertEquals(Readings.rows(1, 2), real.csv().readings("a"));
         stop(real);
 
