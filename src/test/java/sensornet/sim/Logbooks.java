@@ -173,10 +173,8 @@ final class Logbooks {
             assertInvariant(outcome.isEmpty(), "logbook-confirmed", "two outcomes of one append");
             outcome.add(result);
             sim.happened("logbook " + result, 1);
-            // The outcome is announced after its step, in which the peer may also have left.
-            View view = book.protocol.group().view();
-            if (result == Logbook.Outcome.CONFIRMED && view != null) {
-                for (Member member : view.members()) {
+            if (result == Logbook.Outcome.CONFIRMED) {
+                for (Member member : book.decidedIn.members()) {
                     SimLogbook other = byIdentity.get(member.identity());
                     assertInvariant(contains(other.forced, losses.withoutLost(appended)), "logbook-confirmed",
                             book.peer + " confirms " + events.get(first).id() + ", which " + member.id() + " has not forced");

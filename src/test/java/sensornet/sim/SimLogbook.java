@@ -12,6 +12,7 @@ import sensornet.logbook.EventText;
 import sensornet.logbook.LogbookEffects;
 import sensornet.logbook.LogbookEvent;
 import sensornet.logbook.LostEvents;
+import sensornet.model.View;
 import sensornet.protocol.GroupLogbook;
 import sensornet.protocol.PeerProtocol;
 import sensornet.store.MemoryDisk;
@@ -28,6 +29,8 @@ final class SimLogbook implements LogbookEffects {
     final BitSet forced = new BitSet();
     /** The thread does nothing any more. */
     boolean hangs;
+    /** The view in which the current announcement was decided. The peer may have left it since. */
+    View decidedIn;
 
     private final Simulation sim;
     private final Logbooks all;
@@ -94,10 +97,15 @@ final class SimLogbook implements LogbookEffects {
      */
     @Override
     public void announce(Runnable call) {
-        if (all.losses.isEnabled()) {
-            peer.afterCall(() -> peer.call(call));
-        } else if (!hangs) {
+        View view = protocol.group().view();
+        Runnable announcement = () -> {
+            decidedIn = view;
             call.run();
+        };
+        if (all.losses.isEnabled()) {
+            peer.afterCall(() -> peer.call(announcement));
+        } else if (!hangs) {
+            announcement.run();
         }
     }
 
