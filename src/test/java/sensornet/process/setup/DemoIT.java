@@ -53,7 +53,7 @@ class DemoIT {
     @Test
     void demoSendsOneAlarmDespiteAKilledLeaderAndCleansUpOnCtrlC() throws IOException {
         start();
-        awaitWords("The lab runs until Ctrl-C");
+        awaitWords("#view=hosts\n");
         assertTrue(said().indexOf("Open this address") < said().indexOf("peer import"), "the link comes before the lab is filled");
         assertThat(said().lines().findFirst().orElseThrow()).contains("mock readings");
         assertThat(said()).containsPattern("(?s)Peer peer. failed.*Sent COORDINATOR.*became the Group Leader"
