@@ -7,16 +7,6 @@ export PATH=$PATH:$tools/bin
 export PANDAS_PYTHON=$tools-tables/bin/python3
 
 has_node() {
-    command -v npm >/dev/null && printf 'v20.19.0\n%s\n' "$(node --version 2>/dev/null)" | sort -CV
+    command -v npm >/dev/null && printf 'v26.0.0\n%s\n' "$(node --version 2>/dev/null)" | sort -CV
 }
 has_node || PATH=$tools-node/bin:$PATH
-
-find_jdk25() {
-    local home
-    for home in "${JAVA_HOME-}" /usr/lib/jvm/* "$tools-jdk25/lib/jvm"; do
-        if [[ -x $home/bin/javac ]] && grep -qs '^JAVA_VERSION="25' "$home/release"; then
-            echo "$home"
-            return
-        fi
-    done
-}

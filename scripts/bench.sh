@@ -33,7 +33,7 @@ then
     rm -rf "$out/classes"
     mkdir -p "$out/classes"
     # From the tests comes the network whose links take time.
-    javac --release 17 -Xlint:all,-serial,-processing,-try -implicit:class -sourcepath src/test/java -d "$out/classes" -cp "$classpath" \
+    javac --release 25 -Xlint:all,-serial,-processing,-try -implicit:class -sourcepath src/test/java -d "$out/classes" -cp "$classpath" \
         $(find src/bench/java -name '*.java')
     cp src/bench/resources/* "$out/classes"
     touch "$out/compiled"

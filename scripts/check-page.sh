@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Lints the page's modules, checks their JSDoc types, and runs their unit tests. Needs Node.js 20.19 or later, and npm.
+# Lints the page's modules, checks their JSDoc types, and runs their unit tests. Needs Node.js 26 or later, and npm.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 config=config/page

@@ -17,7 +17,7 @@ make_image() {
     printf '%s\n' virtio_pci virtio_blk ext4 >"$tree/etc/initramfs-tools/modules"
     DEBIAN_FRONTEND=noninteractive unshare --fork --pid --mount-proc="$tree/proc" chroot "$tree" \
         apt-get install -y --no-install-recommends -o Dpkg::Options::=--force-unsafe-io linux-{image,headers}-amd64 make \
-        default-jre-headless nut-server nut-client restic unattended-upgrades bluez bluez-test-tools rfkill python3-{bleak,habluetooth} \
+        openjdk-25-jre-headless nut-server nut-client restic unattended-upgrades bluez bluez-test-tools rfkill python3-{bleak,habluetooth} \
         python3-{govee,inkbird,xiaomi,bthome,ruuvitag,sensorpush,thermopro,thermobeacon,qingping}-ble
     build_bus "$tree"
     echo guest >"$tree/etc/hostname"

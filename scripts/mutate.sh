@@ -92,7 +92,7 @@ echo "Compiling ..."
 mvn -q -B -Pmutate test-compile dependency:build-classpath -Dmdep.outputFile="$out/classpath" -Dmdep.includeScope=test >"$out/build" 2>&1 ||
     { cat "$out/build" >&2; exit 1; }
 classpath=$out/classes:src/mutate/resources:target/test-classes:target/classes:$(cat "$out/classpath")
-javac --release 17 -Xlint:all,-path -proc:none -d "$out/classes" -cp "$classpath" src/mutate/java/sensornet/mutate/*.java
+javac --release 25 -Xlint:all,-path -proc:none -d "$out/classes" -cp "$classpath" src/mutate/java/sensornet/mutate/*.java
 # A mutant may send to a wrong address. Where that is allowed, the run gets a network that has only loopback.
 apart=(env)
 if unshare -rn ip link set lo up 2>/dev/null; then

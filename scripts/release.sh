@@ -18,7 +18,7 @@ changes=$(git -C "$root" status --porcelain 2>/dev/null) || fail "this is no git
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 git clone -q "$root" "$work/source"
-(cd "$work/source" && mvn -q -B -Dmaven.test.skip=true package </dev/null) || fail "the build failed; it needs JDK 17 and Maven"
+(cd "$work/source" && mvn -q -B -Dmaven.test.skip=true package </dev/null) || fail "the build failed; it needs JDK 25 and Maven 3.10"
 
 built=$work/source/target
 [[ -s $built/bom.json && -s $built/bom-bridges.json ]] || fail "the build made no bill of materials: is Maven offline?"

@@ -26,16 +26,17 @@ jobs:
       LANG: C.UTF-8
     steps:
       # Without git, the checkout would be an archive with no history.
-      - name: Install git, a JDK and Maven
+      - name: Install git and curl
         run: |
           apt-get update
-          apt-get install -y git openjdk-17-jdk maven
+          apt-get install -y git curl ca-certificates
           git config --system --add safe.directory '*'
       - uses: actions/checkout@v7
         with:
           # The compatibility tests build the last release.
           fetch-depth: 0
           persist-credentials: false
+      - uses: ./.github/actions/build-tools
       - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
@@ -67,11 +68,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/build-tools
       - run: mvn -B -Plessons verify
       - name: Keep the logs of a failed run
         if: failure() || cancelled()

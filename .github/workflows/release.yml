@@ -19,10 +19,7 @@ jobs:
         with:
           persist-credentials: false
       # Without a cache, no file from another workflow can get into a release.
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 17
+      - uses: ./.github/actions/build-tools
       - run: scripts/release.sh
       - name: Check that the tag names the version that was built
         run: |

@@ -44,7 +44,6 @@ public final class PeerCommand {
     }
 
     public static void main(String[] args) {
-        System.setProperty("jdk.console", "java.base"); // The default console of Java 22 to 24 also exists for pipes and files.
         Programs.surviveJavaUpdates(); // before anything reads the environment
         LogSetup.ownProcess();
         PeerRunner runner = config -> {

@@ -21,7 +21,7 @@ final class PeerThreads extends ThreadGroup {
     private volatile Consumer<PeerFailure> onFailure;
 
     PeerThreads(Consumer<PeerFailure> onFailure) {
-        super(new ThreadGroup("sensornet"), "sensornet"); // See detach for the purpose of the parent.
+        super("sensornet");
         this.onFailure = onFailure;
     }
 
@@ -52,23 +52,6 @@ final class PeerThreads extends ThreadGroup {
         Thread[] running = new Thread[activeCount()];
         Threads.join(waitMs, Arrays.copyOf(running, enumerate(running)));
         onFailure = failure -> { };
-        if (Runtime.version().feature() < 19) {
-            detach();
-        }
-    }
-
-    /**
-     * Before Java 19, a parent keeps its groups forever, and with this group our class loader. This group must not be destroyed, though:
-     * a library that first ran on one of its threads, such as Logback at a rollover, still creates threads in it. Destroying the parent
-     * first drops its reference to this group, and then fails here, because the calling thread is still running.
-     */
-    @SuppressWarnings("removal")
-    private void detach() {
-        try {
-            getParent().destroy();
-        } catch (IllegalThreadStateException stillRunning) {
-            // This group stays usable, and can now be collected like any other object.
-        }
     }
 
     /** Waits for a limited time, and leaves the caller's interrupt pending. Returns at once if the caller is that thread. */

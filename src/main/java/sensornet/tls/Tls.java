@@ -80,7 +80,7 @@ public final class Tls {
             return new Tls(context(own, new char[0], new GroupTrust(authorities)), name, issued.certificate().getNotAfter().toInstant(),
                     List.copyOf(keys));
         } catch (GeneralSecurityException | IOException e) {
-            throw new TlsException("this Java cannot make a certificate from --key-file (" + e + "): use a full Java 17 or later", e);
+            throw new TlsException("this Java cannot make a certificate from --key-file (" + e + "): use a full Java 25 or later", e);
         }
     }
 

@@ -70,7 +70,7 @@ final class Patched implements AutoCloseable {
 
     static Patched with(Defect defect) throws IOException, ReflectiveOperationException {
         Path directory = Files.createTempDirectory("bite");
-        List<String> arguments = new ArrayList<>(List.of("-nowarn", "-proc:none", "-g:none", "--release", "17", "-d",
+        List<String> arguments = new ArrayList<>(List.of("-nowarn", "-proc:none", "-g:none", "--release", "25", "-d",
                 directory.toString(), "-cp", CLASSES.get(0) + System.getProperty("path.separator")
                         + System.getProperty("java.class.path")));
         for (Map.Entry<String, String> source : defect.apply(SOURCES).entrySet()) {

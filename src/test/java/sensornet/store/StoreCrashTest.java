@@ -268,7 +268,7 @@ class StoreCrashTest {
     /** Often none; else names that a sensor may have for the first time in any row. */
     private String further(long n) {
         StringBuilder text = new StringBuilder();
-        for (char name = 'a'; random.nextInt(3) == 0 && name < 'k'; name += 1 + random.nextInt(4)) {
+        for (char name = 'a'; random.nextInt(3) == 0 && name < 'k'; name += (char) (1 + random.nextInt(4))) {
             text.append('|').append(name).append("_v=").append(n);
         }
         return text.toString();

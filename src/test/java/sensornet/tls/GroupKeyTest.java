@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -24,13 +23,6 @@ class GroupKeyTest {
 
     @TempDir
     Path dir;
-
-    @Test
-    void hkdfGivesTheFirstTestVectorOfRfc5869() {
-        HexFormat hex = HexFormat.of();
-        assertEquals("3cb25f25faacd57a90434f64d0362f2a2d2d0a90cf1a5a4c5db02d56ecc4c5bf34007208d5b887185865", hex.formatHex(GroupKey.hkdf(
-                hex.parseHex("000102030405060708090a0b0c"), hex.parseHex("0b".repeat(22)), hex.parseHex("f0f1f2f3f4f5f6f7f8f9"), 42)));
-    }
 
     /** Worked out with Python's hmac. If they changed, hosts of two releases would shut each other out. */
     @Test

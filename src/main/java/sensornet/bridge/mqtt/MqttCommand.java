@@ -75,10 +75,8 @@ public final class MqttCommand implements Subcommand {
 
     @Override
     public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
-        if (Runtime.version().feature() >= 24) {
-            // These versions of Java print four lines of warnings when Netty first uses sun.misc.Unsafe.
-            System.getProperties().putIfAbsent("io.netty.noUnsafe", "true");
-        }
+        // Java prints four lines of warnings when Netty first uses sun.misc.Unsafe.
+        System.getProperties().putIfAbsent("io.netty.noUnsafe", "true");
         String discovery = line.matchedOptionValue("--discovery", null);
         if (discovery != null && !discovery.equals("homeassistant")) {
             throw new UsageException("--discovery " + discovery + " must be homeassistant");

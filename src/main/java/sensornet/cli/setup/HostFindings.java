@@ -6,8 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
-import java.time.DateTimeException;
-import java.time.ZoneId;
 import java.util.Optional;
 import sensornet.base.host.ToolOutput;
 import sensornet.findings.MachineFindings;
@@ -37,26 +35,6 @@ final class HostFindings {
                 || !ToolOutput.of("timedatectl", "show", "--property=NTPSynchronized", "--value").text().equals("no") ? Optional.empty()
                 : Optional.of("the clock has no battery and no time server has set it, so readings may carry wrong times:"
                         + " sudo timedatectl set-ntp true, or add a real-time clock");
-    }
-
-    /**
-     * Warns if Java's time zone differs from the system's because {@code /etc/timezone} is stale. Java before 17.0.18 prefers that file,
-     * and {@code timedatectl} may not update it.
-     */
-    static Optional<String> timeZone() {
-        ZoneId javaZone = ZoneId.systemDefault();
-        Path stale = Path.of("/etc/timezone");
-        try {
-            Path link = Files.readSymbolicLink(Path.of("/etc/localtime"));
-            ZoneId systemZone = ZoneId.of(link.toString().replaceFirst(".*zoneinfo/(posix/)?", ""));
-            if (systemZone.getRules().equals(javaZone.getRules()) || !MachineFindings.attribute(stale).equals(javaZone.getId())) {
-                return Optional.empty();
-            }
-            return Optional.of("alarms and rules use the time zone " + javaZone + ", although this host is set to " + systemZone + ": echo "
-                    + systemZone + " | sudo tee " + stale + " && sudo reboot");
-        } catch (IOException | DateTimeException e) {
-            return Optional.empty(); // /etc/localtime does not link to a known zone, so there is nothing to compare.
-        }
     }
 
     static Optional<String> disk(Path directory) {

@@ -10,15 +10,32 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import sensornet.cli.setup.QrPicture;
 
 class TerminalTest {
-    private static final String PROPERTY = "sun.stdout.encoding";
+    private static final String PROPERTY = "stdout.encoding";
+    private static final String NATIVE_PROPERTY = "native.encoding";
+
+    private final String encoding = System.getProperty(PROPERTY);
+    private final String nativeEncoding = System.getProperty(NATIVE_PROPERTY);
+
+    @BeforeEach
+    void useAnotherEncodingThanTheTerminal() {
+        System.setProperty(NATIVE_PROPERTY, "cp1251");
+    }
 
     @AfterEach
-    void noTerminal() {
-        System.clearProperty(PROPERTY);
+    void restoreEncodings() {
+        System.setProperty(PROPERTY, encoding);
+        System.setProperty(NATIVE_PROPERTY, nativeEncoding);
+    }
+
+    @Test
+    void pipeGetsUtf8InsteadOfTheSystemsEncoding() {
+        System.setProperty(PROPERTY, System.getProperty(NATIVE_PROPERTY));
+        assertEquals(StandardCharsets.UTF_8, Terminal.charset());
     }
 
     private static String picture(String terminal, String readAs) throws IOException {

@@ -146,11 +146,8 @@ class LauncherIT {
     void theCommandPeerLoadsItsClassesFromTheArchiveThatItMakesEvenIfNobodyReadsItsStderr() {
         String loaded = Commands.output("bash", "-c", "exec 3> >(true); wait $!;"
                 + " CACHE_DIRECTORY=$1 PEER_BROADCAST_PORT=$0 JAVA_OPTS=-Xlog:class+load scripts/peer --version 2>&3"
-                + " | grep -e 'PeerCommand source' -e 'CommandLine source'", "" + peers.broadcastPort(), peers.dir().toString());
+                + " | grep -e 'PeerCommand source'", "" + peers.broadcastPort(), peers.dir().toString());
         assertTrue(loaded.contains("sensornet.cli.PeerCommand source: shared objects file"), loaded);
-        if (Runtime.version().feature() <= 21) { // Java 25 leaves out classes of so old a format
-            assertTrue(loaded.contains("picocli.CommandLine source: shared objects file"), loaded);
-        }
     }
 
     /** Otherwise one peer seems to hang for seconds while the others are a group already. */

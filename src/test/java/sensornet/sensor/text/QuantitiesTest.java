@@ -415,7 +415,6 @@ class QuantitiesTest {
         return taken(stream).stream().map(row -> row.replaceFirst("\\d{4}-[0-9T:.-]+Z\\|?", "")).toList();
     }
 
-    /** {@code id|temperature|humidity|pressure|name=value...} of every reading, and its time if that is not the clock's. */
     /** Small devices send how long they have run. As seconds since 1970 that would be in the seventies. */
     @Test
     void aTimeSinceTheStartOfADeviceIsNoTime() throws Exception {
@@ -423,6 +422,7 @@ class QuantitiesTest {
         assertTrue(log.toString().contains("is probably the time since a start"), log.toString());
     }
 
+    /** {@code id|temperature|humidity|pressure|name=value...} of every reading, and its time if that is not the clock's. */
     private List<String> taken(String stream, String... options) throws Exception {
         log.clear();
         List<SensorOption> all = new ArrayList<>();

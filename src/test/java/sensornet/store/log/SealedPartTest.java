@@ -220,7 +220,6 @@ class SealedPartTest {
         assertEquals(10, small.payloads(1 << 20).size());
     }
 
-    /** What is left is the journal up to the damage; the peer does not count towards a quorum, and fetches the rest. */
     /** The CSV file loses the rows of that part too, so that it cannot be repaired. */
     private static void withoutRows(StoreFixture store, SealedFiles.Part part) {
         String rows = store.csv("s1");
