@@ -51,7 +51,7 @@ record HostCheck(HostPresence presence, AlarmBook book, Assessment result, boole
         if (due.isEmpty()) {
             return;
         }
-        LogbookEntry<String> last = due.get(due.size() - 1);
+        LogbookEntry<String> last = due.getLast();
         String text = "Rules or other settings may be lost: the logbook of host "
                 + Sentences.some(due.stream().map(LogbookEntry::value).distinct().toList())
                 + " was damaged. Check the rules with peer alarm list and the people with peer person list, add what is missing,"

@@ -223,7 +223,7 @@ final class LateCheck {
             if (excursion.since() - end >= Alarm.FLAPPING_MS) {
                 groups.add(new ArrayList<>());
             }
-            groups.get(groups.size() - 1).add(excursion);
+            groups.getLast().add(excursion);
             end = excursion.end();
         }
         (groups.size() > MAX_SEPARATE ? List.of(unreported) : groups).forEach(group -> found.add(late(series, term, group)));
@@ -233,7 +233,7 @@ final class LateCheck {
     private Assessment.Late late(WatchedSeries series, Term term, List<Excursion> group) {
         Rule rule = term.rule();
         Excursion first = Collections.min(group, Comparator.comparingLong(Excursion::since));
-        Excursion last = group.get(group.size() - 1);
+        Excursion last = group.getLast();
         double worst = group.stream().mapToDouble(Excursion::worst).reduce(Double.NaN, rule::worse);
         String text = series.subject() + Sentences.past(rule, worst, howOften(group) + " from " + result.clock(first.since()) + " to "
                 + result.clock(last.end()), result.scale);

@@ -63,7 +63,7 @@ final class LimitSearch {
     private final TemperatureScale scale;
 
     LimitSearch(List<String> ids, TemperatureScale scale, Lookback lookback, Now now) {
-        this.id = ids.get(ids.size() - 1);
+        this.id = ids.getLast();
         this.name = lookback.names().name(id);
         this.scale = scale;
         long end = Math.min(now.wall(), ids.stream().flatMap(each -> lookback.recentRows(each, 1, now).stream())
@@ -82,7 +82,7 @@ final class LimitSearch {
     }
 
     private static void add(List<Slot> slots, long time, double value) {
-        Slot last = slots.isEmpty() ? null : slots.get(slots.size() - 1);
+        Slot last = slots.isEmpty() ? null : slots.getLast();
         if (Double.isNaN(value) || Math.abs(value) > MAX_DEGREES) {
             return;
         }

@@ -40,7 +40,7 @@ public record Lookback(PastReadings past, ImportedRows imported, SensorNames nam
 
     /** Returns how many rows to read per sensor. A sensor that sends long bursts needs many rows to reveal its pauses. */
     static int depth(int sensors) {
-        return Math.max(MIN_DEPTH, Math.min(MAX_DEPTH, ROW_BUDGET / Math.max(1, sensors)));
+        return Math.clamp(ROW_BUDGET / Math.max(1, sensors), MIN_DEPTH, MAX_DEPTH);
     }
 
     /**

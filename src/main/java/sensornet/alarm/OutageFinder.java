@@ -107,8 +107,8 @@ record OutageFinder(WatchList watched, HostPresence presence, Assessment result,
             List<CommittedReading> before = rows.stream().filter(row -> row.millis() <= last).toList();
             long allowed = watched.allowedSilenceMs(id, before.size() > 1 ? before : rows);
             // Add the time that this sensor was already silent before the gap. Cap it at one interval, since its clock may be behind.
-            long waited = before.isEmpty() ? 0 : Math.min(allowed / UsualInterval.MISSED, last - before.get(before.size() - 1).millis());
-            return !rows.isEmpty() && waited + gapMs > allowed && rows.get(rows.size() - 1).millis() >= last - allowed;
+            long waited = before.isEmpty() ? 0 : Math.min(allowed / UsualInterval.MISSED, last - before.getLast().millis());
+            return !rows.isEmpty() && waited + gapMs > allowed && rows.getLast().millis() >= last - allowed;
         });
     }
 }

@@ -47,7 +47,7 @@ record RestartWait(HostPresence presence, Assessment result) {
             long until = returnedAt + Math.min(limitMs, Math.max(SilenceLimit.MIN_MS, usual * 3 / 2));
             return result.isDue(until) ? Optional.empty() : Optional.of(new Wait(until, Now.NEVER));
         }
-        long length = Math.max(MIN_WAIT_MS, Math.min(RuleParser.MISSING_MS, usual + SensorClock.PUNCTUAL_MS));
+        long length = Math.clamp(usual + SensorClock.PUNCTUAL_MS, MIN_WAIT_MS, RuleParser.MISSING_MS);
         long until = returnedAt + Math.min(limitMs, length);
         if (series.lastSign().heard() > returnedAt || result.isDue(until)) {
             return Optional.empty();

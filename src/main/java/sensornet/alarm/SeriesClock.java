@@ -33,7 +33,7 @@ final class SeriesClock {
         }
         long next = lagMs + waited - measured;
         long step = measured + Math.max(0, next) - Math.max(0, lagMs);
-        lagMs = Math.max(-SensorClock.PUNCTUAL_MS, Math.min(SensorClock.PUNCTUAL_MS, next));
+        lagMs = Math.clamp(next, -SensorClock.PUNCTUAL_MS, SensorClock.PUNCTUAL_MS);
         return step;
     }
 }

@@ -125,7 +125,7 @@ final class SeriesReader {
                     .ifPresent(row -> series.noteImportedOnly());
             return;
         }
-        long spanMs = measured.get(measured.size() - 1).millis() - measured.get(0).millis();
+        long spanMs = measured.getLast().millis() - measured.get(0).millis();
         if (rows.size() >= Lookback.MIN_DEPTH && spanMs < IntervalEstimator.MEMORY_MS) {
             unlearned.put(series, spanMs / measured.size());
         }
@@ -136,7 +136,7 @@ final class SeriesReader {
      * a restart or a new rule.
      */
     void learn(Map<String, WatchedId> ids, Now now) {
-        long rowsPerSeries = Math.max(MIN_LEARN_ROWS, Math.min(LEARN_ROWS_PER_STEP, LEARN_ROWS_TOTAL / Math.max(1, ids.size())));
+        long rowsPerSeries = Math.clamp(LEARN_ROWS_TOTAL / Math.max(1, ids.size()), MIN_LEARN_ROWS, LEARN_ROWS_PER_STEP);
         Iterator<Map.Entry<WatchedSeries, Long>> waiting = unlearned.entrySet().iterator();
         for (long rows = 0; rows < LEARN_ROWS_PER_STEP && waiting.hasNext(); waiting.remove()) {
             Map.Entry<WatchedSeries, Long> next = waiting.next();

@@ -24,7 +24,7 @@ final class SpansToRecheck {
     void add(long from, long to, long now, long settleMs) {
         waitingSince = all.isEmpty() ? now : waitingSince;
         settled = Math.max(settled, now + settleMs);
-        Span last = all.isEmpty() ? null : all.get(all.size() - 1);
+        Span last = all.isEmpty() ? null : all.getLast();
         if (last != null && (now - last.noted() < Alarm.FLAPPING_MS || all.size() == MAX_SPANS)) {
             all.set(all.size() - 1, new Span(Math.min(from, last.from()), Math.max(to, last.to()), last.noted()));
         } else {

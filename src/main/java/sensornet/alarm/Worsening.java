@@ -72,7 +72,7 @@ final class Worsening {
      * so that peaks cannot raise new alarms indefinitely.
      */
     static long steps(LogbookEntry<Alarm> open) {
-        return Math.max(1, Math.min(MAX_STEPS, Alarm.longField(open.event(), "step") / STEP));
+        return Math.clamp(Alarm.longField(open.event(), "step") / STEP, 1, MAX_STEPS);
     }
 
     boolean isOf(LogbookEntry<Alarm> other, Rule itsRule) {

@@ -80,7 +80,7 @@ abstract sealed class JournalSubscription<T> extends ListenerThread<T> permits R
             if (batch.get(0).sequence() > expected) {
                 onExpired(batch.get(0).sequence());
             }
-            expected = batch.get(batch.size() - 1).sequence() + 1;
+            expected = batch.getLast().sequence() + 1;
             deliverNew(batch, replay.position());
         }
         handledUpTo = replay.next() - 1;

@@ -204,7 +204,7 @@ public final class RecordFeed implements AutoCloseable {
             try {
                 boolean moved = advance();
                 if (skipping) {
-                    return Math.max(MIN_SKIP_REST_MS, Math.min(MAX_SKIP_REST_MS, SKIP_REST_FACTOR * millisSince(began)));
+                    return Math.clamp(SKIP_REST_FACTOR * millisSince(began), MIN_SKIP_REST_MS, MAX_SKIP_REST_MS);
                 }
                 return moved ? REST_MS : PAUSE_MS;
             } catch (NoSuchFileException e) {

@@ -77,7 +77,7 @@ public final class LogbookState {
 
     public Optional<LogbookEvent> get(String kind, String key) {
         List<LogbookEvent> puts = puts(kind, key);
-        return puts.isEmpty() ? Optional.empty() : Optional.of(puts.get(puts.size() - 1));
+        return puts.isEmpty() ? Optional.empty() : Optional.of(puts.getLast());
     }
 
     public List<LogbookEvent> all(String kind) {
@@ -85,7 +85,7 @@ public final class LogbookState {
             return List.of();
         }
         return sortedByKind.computeIfAbsent(kind,
-                changed -> values.get(kind).values().stream().map(puts -> puts.get(puts.size() - 1)).sorted(LogbookEvent.ORDER).toList());
+                changed -> values.get(kind).values().stream().map(puts -> puts.getLast()).sorted(LogbookEvent.ORDER).toList());
     }
 
     /** All puts that nothing has replaced, in the order of the logbook. */

@@ -120,7 +120,7 @@ public final class CsvReadings implements PastReadings {
                 return rows;
             }
             long written = Math.min(now, LiveFiles.attributes(file(sensor)).lastModifiedTime().toMillis());
-            long last = rows.isEmpty() ? Long.MIN_VALUE : rows.get(rows.size() - 1).millis();
+            long last = rows.isEmpty() ? Long.MIN_VALUE : rows.getLast().millis();
             if (last >= written - SensorClock.PUNCTUAL_MS) {
                 return ascending(rows, last);
             }

@@ -54,7 +54,7 @@ final class ReportChart {
     }
 
     private static double drawable(double value) {
-        return Math.max(-Float.MAX_VALUE, Math.min(Float.MAX_VALUE, value));
+        return Math.clamp(value, -Float.MAX_VALUE, Float.MAX_VALUE);
     }
 
     /** Returns the SVG of a quantity, which must have at least one reading. The notes are numbered from 1 in list order. */
@@ -76,11 +76,11 @@ final class ReportChart {
 
     private double x(long time) {
         double share = (time - (double) period.from()) / period.length();
-        return tenths(LEFT + Math.max(0, Math.min(1, share)) * (RIGHT - LEFT));
+        return tenths(LEFT + Math.clamp(share, 0, 1) * (RIGHT - LEFT));
     }
 
     private double y(double value) {
-        return tenths(BOTTOM - Math.max(0, Math.min(1, (value - low) / (high - low))) * (BOTTOM - TOP));
+        return tenths(BOTTOM - Math.clamp((value - low) / (high - low), 0, 1) * (BOTTOM - TOP));
     }
 
     private static double tenths(double pixels) {

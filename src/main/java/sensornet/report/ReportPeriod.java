@@ -43,7 +43,7 @@ record ReportPeriod(long from, long to, ZoneId zone, List<Day> days) {
             return Optional.empty();
         }
         String first = ReportText.MONTH.format(days.get(0).date());
-        String last = ReportText.MONTH.format(days.get(days.size() - 1).date());
+        String last = ReportText.MONTH.format(days.getLast().date());
         return Optional.of(first.equals(last) ? first : first + " to " + last);
     }
 
@@ -52,7 +52,7 @@ record ReportPeriod(long from, long to, ZoneId zone, List<Day> days) {
     }
 
     private boolean spansYears() {
-        return days.get(0).date().getYear() != days.get(days.size() - 1).date().getYear();
+        return days.get(0).date().getYear() != days.getLast().date().getYear();
     }
 
     /** Formats a time. Includes the year if the time is outside the period, or if the period crosses a year boundary. */

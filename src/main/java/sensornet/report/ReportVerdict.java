@@ -88,7 +88,7 @@ record ReportVerdict(VerdictLines lines) {
             List<String> starts = measured.stream().filter(isNew).map(each -> each.sensor().earliest()).sorted()
                     .map(lines.period()::moment).distinct().toList();
             if (starts.size() > 1) {
-                add(parts, names, "began recording between " + starts.get(0) + " and " + starts.get(starts.size() - 1));
+                add(parts, names, "began recording between " + starts.get(0) + " and " + starts.getLast());
             } else if (starts.size() == 1) {
                 add(parts, names, (names.size() == 1 ? "has" : "have") + " been recorded since " + starts.get(0));
             }

@@ -24,7 +24,7 @@ final class RecordGrowth {
     void add(DiskSpace.Held held, long nanos) {
         if (before.current() && held.current()) {
             sums.put(sums.lastKey() + nanos - beforeNanos, sums.lastEntry().getValue() + Math.max(0, held.last() - before.last()));
-            sums.headMap(sums.lastKey() - WINDOWS.get(WINDOWS.size() - 1).toNanos()).clear();
+            sums.headMap(sums.lastKey() - WINDOWS.getLast().toNanos()).clear();
         }
         before = held;
         beforeNanos = nanos;

@@ -38,7 +38,7 @@ public final class RecordHash {
      */
     public static boolean update(MessageDigest digest, Path directory, long first, long last, Runnable progress) throws IOException {
         List<Path> paths = DirectoryRecord.csvFiles(directory);
-        int buffer = Math.max(MIN_BUFFER, Math.min(MAX_BUFFER, BUFFERS / (paths.size() + 1)));
+        int buffer = Math.clamp(BUFFERS / (paths.size() + 1), MIN_BUFFER, MAX_BUFFER);
         PriorityQueue<Cursor> heads = new PriorityQueue<>(Comparator.comparingLong(cursor -> cursor.seq));
         try (OpenFiles files = new OpenFiles()) {
             for (Path path : paths) {

@@ -109,7 +109,7 @@ record ColumnPlaces(List<Placed> columns) {
         if (below.size() < 2 || word.overlap(nearest) > 0) {
             return false;
         }
-        return word.from() > below.get(0).from() && word.to() < below.get(below.size() - 1).to();
+        return word.from() > below.get(0).from() && word.to() < below.getLast().to();
     }
 
     /** Returns the default title for either cell of a date and time-of-day pair, or an empty string for any other cell. */

@@ -37,10 +37,10 @@ final class RowValues {
                 columns.stream().filter(column -> column.main() == null).map(ValueColumn::name).distinct().sorted()).toList();
         digits = new String[names.size()];
         for (ValueColumn column : columns) {
-            if (sources.isEmpty() || sources.get(sources.size() - 1).index() != column.column().index()) {
+            if (sources.isEmpty() || sources.getLast().index() != column.column().index()) {
                 sources.add(new Source(column.column().index(), new HashMap<>(), column));
             }
-            sources.get(sources.size() - 1).slots().put(ColumnSurvey.key(column.values().label(), column.values().unit()),
+            sources.getLast().slots().put(ColumnSurvey.key(column.values().label(), column.values().unit()),
                     new Slot(column, names.indexOf(column.name())));
         }
     }

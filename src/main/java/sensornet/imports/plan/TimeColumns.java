@@ -149,7 +149,7 @@ record TimeColumns(List<ColumnSurvey> columns, Function<TextRecord, Stamp> reade
     }
 
     private ColumnSurvey lastColumn() {
-        return columns.get(columns.size() - 1);
+        return columns.getLast();
     }
 
     private boolean hasTimeOfDay(TableSurvey table) {

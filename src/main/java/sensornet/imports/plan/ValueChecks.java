@@ -83,7 +83,7 @@ final class ValueChecks {
     }
 
     private static void ask(ValueColumn column, double usualMax, Findings findings) {
-        int places = (int) Math.max(1, Math.min(6, Math.ceil(Math.log10(Math.abs(column.mean()) / usualMax))));
+        int places = (int) Math.clamp(Math.ceil(Math.log10(Math.abs(column.mean()) / usualMax)), 1, 6);
         findings.ask(Factors.question(values(column) + ", which is unlikely for its unit", column, BigDecimal.ONE.movePointLeft(places)));
     }
 

@@ -48,7 +48,7 @@ final class JoinedSpans {
     private static List<ImportSpan> join(List<ImportSpan> sorted, Set<ImportSpan> afterClosedGap) {
         List<ImportSpan> joined = new ArrayList<>();
         for (ImportSpan span : sorted) {
-            ImportSpan last = joined.isEmpty() ? null : joined.get(joined.size() - 1);
+            ImportSpan last = joined.isEmpty() ? null : joined.getLast();
             if (last != null && last.sensor().equals(span.sensor()) && (span.from() <= last.to() || afterClosedGap.contains(span))) {
                 joined.set(joined.size() - 1, new ImportSpan(span.sensor(), last.from(), Math.max(last.to(), span.to())));
             } else {

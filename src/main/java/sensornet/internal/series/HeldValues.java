@@ -183,7 +183,7 @@ public final class HeldValues {
         Held held = at(passed);
         long length = next - held.time;
         int before = (int) Math.min(Gaps.NEIGHBOURS, passed);
-        int after = (int) Math.max(0, Math.min(Gaps.NEIGHBOURS, taken - passed - 2));
+        int after = Math.clamp(taken - passed - 2, 0, Gaps.NEIGHBOURS);
         IntToLongFunction pauses = k -> k == 0 ? length : pause(k);
         boolean missedThree = taken == 1 || (Gaps.isGap(pauses, before, after) && !held.hasActiveProbeUpTo(next));
         if (missedThree && isIntervalOfSlowerPace(pauses, before, after)) {

@@ -113,7 +113,7 @@ public final class IntervalEstimator {
     private long routine() {
         if (routine < 0) {
             int period = (int) Math.min(HOURS / DAYS, hour / MIN_PERIODS + 1);
-            int[] gaps = new int[(int) Math.max(MIN_PERIODS, Math.min(DAYS, hour / period + 1))];
+            int[] gaps = new int[Math.clamp(hour / period + 1, MIN_PERIODS, DAYS)];
             for (int back = 0; back < gaps.length * period && back <= hour; back++) {
                 gaps[back / period] = Math.max(gaps[back / period], longest[slot(hour - back)]);
             }

@@ -111,7 +111,7 @@ public final class SensorLife {
     private static List<Span> union(Stream<Span> spans) {
         List<Span> union = new ArrayList<>();
         for (Span next : spans.filter(span -> span.from() < span.to()).sorted(Comparator.comparingLong(Span::from)).toList()) {
-            Span last = union.isEmpty() || union.get(union.size() - 1).to() < next.from() ? next : union.remove(union.size() - 1);
+            Span last = union.isEmpty() || union.getLast().to() < next.from() ? next : union.removeLast();
             union.add(new Span(last.from(), Math.max(last.to(), next.to())));
         }
         return union;

@@ -132,12 +132,12 @@ public final class SensorTimeline {
         for (int order = 0; order < names.size(); order++) {
             Setting name = names.get(order);
             List<Naming> own = byId.computeIfAbsent(name.key, id -> new ArrayList<>());
-            Naming last = own.isEmpty() ? null : own.get(own.size() - 1);
+            Naming last = own.isEmpty() ? null : own.getLast();
             if (last != null && last.name().equals(name.key) && last.time() >= name.from) {
-                own.remove(own.size() - 1); // The previous name was replaced directly, so the id was never unnamed.
+                own.removeLast(); // The previous name was replaced directly, so the id was never unnamed.
             }
             // Keep the logbook's order, even if the clocks of two hosts disagree.
-            long from = own.isEmpty() ? name.from : Math.max(name.from, own.get(own.size() - 1).time());
+            long from = own.isEmpty() ? name.from : Math.max(name.from, own.getLast().time());
             own.add(new Naming(from, name.key, name.name, order));
             if (name.to != Long.MAX_VALUE) {
                 own.add(new Naming(Math.max(from, name.to), name.key, name.key, order));

@@ -56,6 +56,6 @@ abstract class ChatSender extends ReadableSender {
         }
         List<String> path = List.of(uri.getRawPath().split("/"));
         String signature = String.valueOf(uri.getRawQuery()).replaceFirst(".*\\bsig=([^&]*).*", "$1");
-        return reply.result(Problems.quote(errorText, path.get(path.size() - 1), signature));
+        return reply.result(Problems.quote(errorText, path.getLast(), signature));
     }
 }

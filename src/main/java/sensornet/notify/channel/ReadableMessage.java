@@ -174,7 +174,7 @@ final class ReadableMessage {
     }
 
     private static <T> T last(List<T> list) {
-        return list.get(list.size() - 1);
+        return list.getLast();
     }
 
     private List<String> counts() {

@@ -41,7 +41,7 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, b
         for (List<Seen<Notice>> messages : byAlarm.values()) {
             messages.sort(ORDER);
             Seen<Notice> first = messages.get(0);
-            Notice last = messages.get(messages.size() - 1).value();
+            Notice last = messages.getLast().value();
             long forgottenAt = open.contains(last.alarm()) ? StepTimer.NEVER : forgottenAt(first, last, isOpenComplete);
             timer.lookAgainAt(forgottenAt);
             List<AlarmMessages> ofSubject = bySubject.computeIfAbsent(last.subject(), subject -> new ArrayList<>());
@@ -102,7 +102,7 @@ record AlarmMessages(List<Seen<Notice>> messages, List<Seen<Notice>> replaces, b
 
     /** Returns the latest message, which gives the alarm's current state. */
     Seen<Notice> last() {
-        return messages.get(messages.size() - 1);
+        return messages.getLast();
     }
 
     boolean isTest() {

@@ -185,8 +185,8 @@ final class ConnectionCheck {
                 // Back off, since repeated logins get a host banned. But recheck a 404 soon: it may come from a proxy whose server is
                 // restarting, and the fault can stop the pings.
                 case REFUSED -> result.problem().reason() == SendProblem.Reason.NOT_FOUND ? MAX_RETRY_MS
-                        : Math.max(MAX_RETRY_MS, Math.min(MAX_REFUSED_MS, backoffMs * REFUSED_GROWTH));
-                default -> Math.max(RETRY_MS, Math.min(MAX_RETRY_MS, backoffMs * 2));
+                        : Math.clamp(backoffMs * REFUSED_GROWTH, MAX_RETRY_MS, MAX_REFUSED_MS);
+                default -> Math.clamp(backoffMs * 2, RETRY_MS, MAX_RETRY_MS);
             };
             dueAt = now + Math.max(backoffMs, Turn.holdMs(result));
         }

@@ -38,7 +38,7 @@ final class KindReader<T> {
         for (LogbookEvent event : lastRead) {
             Seen<T> value = seen.get(event.key());
             if (value == null || value.clock() != event.clock() || !value.host().equals(event.host())) {
-                long since = now - (catchingUp ? Math.max(0, Math.min(MAX_AGE_MS, wallMs - event.timeMs())) : 0);
+                long since = now - (catchingUp ? Math.clamp(wallMs - event.timeMs(), 0, MAX_AGE_MS) : 0);
                 value = parse(event).map(v -> new Seen<>(event.key(), event.host(), event.clock(), v, now, since)).orElse(null);
             }
             if (value != null) {

@@ -92,7 +92,7 @@ final class LocalChannel {
             return StepTimer.NEVER;
         }
         long ageMs = refusal.at() - message.at();
-        return refusal.at() + Math.max(MIN_REFUSED_MS, Math.min(MAX_REFUSED_MS, ageMs));
+        return refusal.at() + Math.clamp(ageMs, MIN_REFUSED_MS, MAX_REFUSED_MS);
     }
 
     /**
@@ -248,7 +248,7 @@ final class LocalChannel {
         Set<String> sent = batch.stream().map(message -> message.notice().key()).collect(Collectors.toSet());
         Set<String> subjects = new HashSet<>();
         List<String> keys = new ArrayList<>();
-        for (int i = due.lastIndexOf(batch.get(batch.size() - 1)); i >= 0; i--) {
+        for (int i = due.lastIndexOf(batch.getLast()); i >= 0; i--) {
             Notice notice = due.get(i).notice();
             if (sent.contains(notice.key())) {
                 subjects.add(notice.subject());

@@ -85,13 +85,13 @@ final class MessageThrottle {
     }
 
     private static boolean endsOutage(List<Due> ofSubject) {
-        return !ofSubject.get(ofSubject.size() - 1).notice().details().outage().isEmpty();
+        return !ofSubject.getLast().notice().details().outage().isEmpty();
     }
 
     /** Returns whether the messages raise a new alarm on some subject and leave it open. Such messages are never throttled. */
     static boolean hasNewAlarm(List<Due> due) {
         return due.stream().map(Due::notice).collect(Collectors.groupingBy(Notice::subject)).values().stream()
-                .anyMatch(notices -> notices.get(0).state() == State.RAISED && notices.get(notices.size() - 1).state() != State.CLEARED);
+                .anyMatch(notices -> notices.get(0).state() == State.RAISED && notices.getLast().state() != State.CLEARED);
     }
 
     private long earliest(List<Due> ofSubject) {
@@ -113,7 +113,7 @@ final class MessageThrottle {
         if (quotaLeft >= SCARCE) {
             return Long.MIN_VALUE;
         }
-        Due last = ofSubject.get(ofSubject.size() - 1);
+        Due last = ofSubject.getLast();
         boolean isOver = last.notice().state() == State.CLEARED;
         long again = notifiedAt.getOrDefault(last.notice().subject(), Long.MIN_VALUE) + pause;
         if (notices.get(0).state() == State.CLEARED) { // The recipient still believes that the alarm is open.

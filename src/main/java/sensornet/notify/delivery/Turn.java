@@ -42,7 +42,7 @@ record Turn(String host, long offer, int failures, long waitMs, long holdMs, Sen
     }
 
     static long holdMs(SendResult result) {
-        return Math.max(0, Math.min(MAX_WAIT_MS, result.retryAfterMs()));
+        return Math.clamp(result.retryAfterMs(), 0, MAX_WAIT_MS);
     }
 
     /** Returns whether the service is only briefly rate limiting. This host is not at fault, and a test can wait for the retry. */

@@ -47,7 +47,7 @@ final class SetPoints {
      */
     private static boolean isMeasured(String name) {
         List<String> words = FieldTitles.of(name).qualifiers();
-        return !words.isEmpty() && ColumnOffers.MEASURED_WORD.matcher(words.get(words.size() - 1)).matches();
+        return !words.isEmpty() && ColumnOffers.MEASURED_WORD.matcher(words.getLast()).matches();
     }
 
     /**

@@ -102,7 +102,7 @@ final class Holes {
             Entries entries = line.toEntries(line.toIdentity()).from(Math.max(line.first, last + 1));
             last = entries.last();
             if (!found.isEmpty()) {
-                Hole hole = found.get(found.size() - 1);
+                Hole hole = found.getLast();
                 hole.nextCounter.putIfAbsent(entries.run().origin(), entries.run().firstN());
                 OriginFinder.sensors(entries.run(), sensor -> hole.nextOrigin.putIfAbsent(sensor, entries.run().origin()));
             }

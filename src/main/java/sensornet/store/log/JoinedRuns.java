@@ -49,7 +49,7 @@ final class JoinedRuns {
             return false;
         }
         boolean fits = bytes + next.run().size() <= Run.MAX_BYTES;
-        return fits && continues(parts.get(parts.size() - 1).run(), next.run());
+        return fits && continues(parts.getLast().run(), next.run());
     }
 
     private static boolean continues(Run run, Run next) {

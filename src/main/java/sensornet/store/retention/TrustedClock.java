@@ -174,7 +174,7 @@ public final class TrustedClock {
 
     private void noteArrival(long keepForMs) throws IOException {
         arrivals.removeIf(each -> each.seq() <= journal.before() || each.time() > trusted);
-        Arrival last = arrivals.isEmpty() ? null : arrivals.get(arrivals.size() - 1);
+        Arrival last = arrivals.isEmpty() ? null : arrivals.getLast();
         long seq = journal.marked();
         if (seq > journal.before() && (last == null || (seq != last.seq() && trusted - last.time() >= keepForMs / ARRIVALS))) {
             arrivals.add(new Arrival(trusted, seq, journal.hashAt(seq)));
