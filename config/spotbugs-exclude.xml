@@ -141,4 +141,21 @@
     <Class name="sensornet.embed.ViewChanges"/>
     <Bug pattern="NN_NAKED_NOTIFY"/>
   </Match>
+  <Match>
+    <!-- Each is a local variable of one call, and never reaches another thread. -->
+    <Or><Class name="sensornet.listen.UploadQueue$SharedBatch"/><Class name="sensornet.submit.Submitter$Attempt"/></Or>
+    <Bug pattern="AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE,AT_STALE_THREAD_WRITE_OF_PRIMITIVE"/>
+  </Match>
+  <Match>
+    <!-- Only the connection's own thread uses these fields. -->
+    <Class name="sensornet.listen.DeviceConnection"/>
+    <Or><Field name="deadline"/><Field name="credit"/></Or>
+    <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE,AT_STALE_THREAD_WRITE_OF_PRIMITIVE"/>
+  </Match>
+  <Match>
+    <!-- runAndUnlock releases the lock in its finally block. -->
+    <Class name="sensornet.alarm.AlarmLock"/>
+    <Method name="hold"/>
+    <Bug pattern="UL_UNRELEASED_LOCK"/>
+  </Match>
 </FindBugsFilter>
