@@ -9,5 +9,9 @@ mount -t overlay overlay -o "lowerdir=/,upperdir=$work/upper,workdir=$work/work"
 root=$work/root
 mount --bind /dev "$root/dev"
 mount -t proc proc "$root/proc"
+# The tests' JDK stands in for the Java that the package depends on.
+mkdir -p "$root/usr/lib/jvm/of-the-tests"
+mount --bind "$(dirname "$(readlink -f "$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java")")")/.." "$root/usr/lib/jvm/of-the-tests"
+ln -sf /usr/lib/jvm/of-the-tests/bin/java "$root/usr/bin/java"
 mkdir -p "$root/new"
 cp "$1" "$root/new/first.deb"

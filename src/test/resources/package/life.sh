@@ -101,6 +101,10 @@ check "the upgrade changed the options" grep -qx PEER_SENSOR=iio "$root/etc/sens
 check "the upgrade enabled the timer again" test ! -L "$timer"
 check "the upgrade changed the data" test "$before" = "$(sha256sum <"$root/var/lib/sensornet/attic/attic.csv")"
 truncate -s 1M "$root"/var/cache/sensornet/*.jsa # as after a power cut; Java would crash with it
+# The system's default is an older Java, as if the owner had chosen it.
+install -D /bin/false "$root/usr/lib/jvm/an-old-one/bin/java"
+echo 'JAVA_VERSION="21.0.1"' >"$root/usr/lib/jvm/an-old-one/release"
+ln -sf /usr/lib/jvm/an-old-one/bin/java "$root/usr/bin/java"
 run_until $(($(rows) + 5))
 
 chroot "$root" dpkg --purge sensornet >"$work/dpkg" 2>&1 || { cat "$work/dpkg"; exit 1; }
