@@ -168,9 +168,9 @@ change_probe() {
 }
 
 step_java_update() {
-    guest 'helper=/usr/lib/jvm/default-java/lib/jspawnhelper; mv $helper $helper.old; cp /bin/false $helper'
+    guest 'helper=/usr/lib/jvm/java-25-openjdk-amd64/lib/jspawnhelper; mv $helper $helper.old; cp /bin/false $helper'
     check "it measures although Java's helper is another" within 120 has_more_rows_than $(($(rows) + 4))
-    guest 'helper=/usr/lib/jvm/default-java/lib/jspawnhelper; mv $helper.old $helper'
+    guest 'helper=/usr/lib/jvm/java-25-openjdk-amd64/lib/jspawnhelper; mv $helper.old $helper'
 }
 
 step_hang() {

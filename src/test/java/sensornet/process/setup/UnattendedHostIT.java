@@ -52,7 +52,7 @@ class UnattendedHostIT {
         Path own = Path.of(System.getProperty("java.home"));
         try (Stream<Path> all = Files.list(own.getParent())) {
             return all.filter(home -> home.equals(own) || (!Files.isSymbolicLink(home) && Files.exists(home.resolve("lib/jspawnhelper"))
-                    && home.getFileName().toString().matches("\\D+[2-9]\\d.*"))).toList();
+                    && home.getFileName().toString().matches("\\D+(2[5-9]|[3-9]\\d).*"))).toList();
         }
     }
 
