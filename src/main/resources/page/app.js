@@ -23,7 +23,7 @@ import * as past from './alarms/past.js';
 import {showReplication} from './hosts/replication.js';
 import * as rows from './banner/rows.js';
 import * as rules from './alarms/rules.js';
-import {ask, attempt, Refusal} from './common/server.js';
+import {ask, attempt, isLockedOut, Refusal} from './common/server.js';
 import * as sensor from './sensors/sensor.js';
 import * as settings from './common/settings.js';
 import {onChange} from './common/state.js';
@@ -38,6 +38,8 @@ const EVERY_MS = 2000;
 const HIDDEN_EVERY_MS = 30_000;
 /** A wall is blanked when its values are older, whatever holds the round up. */
 const STALE_MS = 15_000;
+/** A tab whose link is refused for longer reloads, which clears its values. A new host needs a moment to learn the links. */
+const LOCKED_MS = 5000;
 let shownAt = Date.now(); // this clock also runs while the device sleeps
 let version = '', others = [], wake = () => {}, isAsked = false, answeredAt = performance.now();
 
@@ -116,6 +118,7 @@ for (let isFirst = true; ; isFirst = false) {
     await round(isFirst);
   } catch (error) {
     console.info(String(error));
+    if (isLockedOut(error) && performance.now() - answeredAt > LOCKED_MS) location.reload();
     showOffline(error instanceof Refusal ? error.message : '');
     document.body.classList.remove('loading');
     await moveIfDead(performance.now() - answeredAt);

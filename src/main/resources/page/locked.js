@@ -19,7 +19,7 @@ function openPage() {
   location.replace(`?${query}#${hash}`);
 }
 
-if (query.has('token')) problem.textContent = 'That link does not work here. The group may have a new key, so ask for a new link.';
+if (query.has('token')) problem.textContent = 'That link does not work here. It may have been revoked or replaced, so ask for a new link.';
 input.form.addEventListener('submit', event => {
   event.preventDefault();
   openPage();

@@ -213,9 +213,9 @@ public final class HttpFront implements AutoCloseable {
         gate.allowChanges(token);
     }
 
-    /** Also accepts the tokens for which the function gives the name of a link. */
-    void allowNamedLinks(Function<String, Optional<String>> holderOf) {
-        gate.allowNamedLinks(holderOf);
+    /** Also accepts the tokens for which the function finds a link. */
+    void allowNamedLinks(Function<String, Optional<LinkPass>> links) {
+        gate.allowNamedLinks(links);
     }
 
     private void answer(HttpExchange exchange) throws IOException {

@@ -34,8 +34,8 @@ final class HttpGate {
     private final List<HttpToken> tokens = new ArrayList<>();
     /** Those that allow changes too. */
     private final List<HttpToken> changeTokens = new CopyOnWriteArrayList<>();
-    /** Gives the name of the link that has a token. */
-    private volatile Function<String, Optional<String>> holderOf = token -> Optional.empty();
+    /** Finds the named link that has a token. */
+    private volatile Function<String, Optional<LinkPass>> links = token -> Optional.empty();
     /** People may have been given the token of {@code --http-token-file} as a password. That of a key comes only as a link. */
     private final boolean hasOnlyLinks;
     private final Function<HttpExchange, InetAddress> client;
@@ -66,15 +66,23 @@ final class HttpGate {
         changeTokens.add(secret);
     }
 
-    void allowNamedLinks(Function<String, Optional<String>> holders) {
-        holderOf = holders;
+    void allowNamedLinks(Function<String, Optional<LinkPass>> named) {
+        links = named;
+    }
+
+    private boolean isShared(String token) {
+        return matches(tokens, token) || matches(changeTokens, token);
+    }
+
+    private Optional<LinkPass> linkOf(String token) {
+        return token == null || isShared(token) ? Optional.empty() : links.apply(token);
     }
 
     private Optional<Caller> callerOf(String token) {
-        if (token == null) {
-            return Optional.empty();
+        if (matches(changeTokens, token)) {
+            return Optional.of(Caller.OWNER);
         }
-        return matches(changeTokens, token) ? Optional.of(Caller.OWNER) : holderOf.apply(token).map(Caller::new);
+        return linkOf(token).filter(LinkPass::allowsChanges).map(pass -> new Caller(pass.link().name()));
     }
 
     /**
@@ -140,14 +148,14 @@ final class HttpGate {
         if (given != null && !awaitTurn(exchange)) {
             return false;
         }
-        if (matches(tokens, kept)) { // also beside a password: it may be an old one that the browser remembers, or that of a proxy
+        if (opens(exchange, kept)) { // also beside a password: it may be an old one that the browser remembers, or that of a proxy
             if (exchange.getRequestURI().getPath().equals("/")) {
                 LinkToken.remember(exchange, kept); // the cookie of a bookmark that is in use must not run out
             }
             return true;
         }
-        if (matches(tokens, given) || callerOf(given).isPresent()) {
-            if (linked != null && matches(tokens, linked)) { // a cookie goes to every port of the host, so it only allows viewing
+        if (opens(exchange, sent)) {
+            if (belongsInCookie(linked, LinkToken.inCookie(exchange))) {
                 LinkToken.remember(exchange, linked);
             }
             return true;
@@ -167,7 +175,8 @@ final class HttpGate {
             LockedPage.answer(exchange);
             return false;
         }
-        if (!noToken) {
+        boolean isOpenTab = hasOnlyLinks && kept != null && sent == null; // A challenge would make it ask for a password.
+        if (!noToken && !isOpenTab) {
             exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"sensornet peer\", charset=\"UTF-8\"");
         }
         // 401 asks for a secret, and without a token there is none.
@@ -175,6 +184,24 @@ final class HttpGate {
                 + (noToken ? "" : " or the token")) + " is needed"
                 + (tls == null || overTls ? "" : ": 'peer link' prints a link that includes the token") + "\n");
         return false;
+    }
+
+    /** Returns whether the token allows viewing. If it is a named link's, the response lasts only as long as the link. */
+    private boolean opens(HttpExchange exchange, String token) {
+        Optional<LinkPass> link = linkOf(token);
+        link.ifPresent(pass -> pass.endWithLink(exchange));
+        return link.isPresent() || isShared(token);
+    }
+
+    /**
+     * A cookie goes to every port of the host, so it gets only a view token. A named link's token does not replace a shared one, or an
+     * owner who has tried a colleague's link would be locked out when she revokes it.
+     */
+    private boolean belongsInCookie(String linked, String kept) {
+        if (matches(tokens, linked)) {
+            return true;
+        }
+        return !matches(tokens, kept) && linkOf(linked).filter(pass -> !pass.allowsChanges()).isPresent();
     }
 
     /** Without TLS nobody has one; then the users of this machine need none. */

@@ -17,7 +17,7 @@ final class LinkRoutes {
     }
 
     void serve(HttpFront front) {
-        front.allowNamedLinks(token -> NamedLink.holderOf(token, logbook, desk.keys()));
+        front.allowNamedLinks(token -> LinkPass.of(token, logbook, desk.keys()));
         front.serve("/links", exchange -> Answers.json(exchange, list()));
         front.serveChange("/links/add", List.of("name", "page"), LogbookChanges.guarded(logbook, this::add));
         front.serveChange("/links/remove", List.of("name"), LogbookChanges.guarded(logbook, this::remove));
@@ -54,7 +54,7 @@ final class LinkRoutes {
     private String remove(ChangeRequest request) throws ChangeRefused {
         LinkDesk.Revocation revocation = desk.revoke(request.text("name"));
         LogbookChanges.awaitConfirmed(LogbookChanges.append(logbook, request.author(), revocation.edits()));
-        String text = revocation.summary() + " It still opens the dashboard, read-only." + desk.absenceWarning();
+        String text = revocation.summary() + revocation.warning() + desk.absenceWarning();
         return new JsonWriter().beginObject().member("text", text).endObject().toString();
     }
 }

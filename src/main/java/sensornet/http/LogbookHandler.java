@@ -15,17 +15,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
+import sensornet.alarm.Notice;
 import sensornet.internal.past.Past;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
+import sensornet.notify.NewCodes;
+import sensornet.notify.delivery.Person;
 
 /** Serves {@code /logbook?kind=KIND&last=N&news}: a JSON array of events in order of arrival, one per line. */
 public final class LogbookHandler implements HttpHandler {
     public static final String PATH = "/logbook";
     public static final int MAX_LAST = 500;
     private static final Set<String> ALARMS = Set.of("alarm.raised", "alarm.cleared");
+    private static final Set<String> KEYED_BY_SALT = Set.of(Person.KIND, NewCodes.KIND);
 
     private final Logbook logbook;
     private final HistoryQuestions questions = new HistoryQuestions();
@@ -86,11 +90,16 @@ public final class LogbookHandler implements HttpHandler {
         out.write("]\n");
     }
 
+    /** A person's key is her salt. Together with the owner's topic it would give her topic, so readers get only a digest. */
+    private static String shownKey(LogbookEvent event) {
+        return KEYED_BY_SALT.contains(event.kind()) ? Notice.digest(event.key()) : event.key();
+    }
+
     private static void writeLine(LogbookEvent event, boolean more, Writer out) {
         JsonWriter json = new JsonWriter().beginObject().member("id", event.id().toString())
                 .member("time", Instant.ofEpochMilli(event.timeMs()).toString()).member("host", event.host())
                 .member("author", event.author()).member("action", event.action().name().toLowerCase(Locale.ROOT))
-                .member("kind", event.kind()).member("key", event.key()).name("fields").beginObject();
+                .member("kind", event.kind()).member("key", shownKey(event)).name("fields").beginObject();
         event.fields().forEach(json::member);
         try {
             out.write(json.endObject().endObject() + (more ? ",\n" : "\n"));

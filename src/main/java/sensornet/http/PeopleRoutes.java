@@ -115,7 +115,7 @@ final class PeopleRoutes {
             List<String> lines = new ArrayList<>(decision.text().lines().toList());
             lines.set(0, lines.get(0) + " " + revocation.summary());
             List<Edit> edits = Stream.concat(revocation.edits().stream(), decision.edits().stream()).toList();
-            return new PeopleDesk.Decision(decision.name(), String.join("\n", lines), edits, decision.topic());
+            return new PeopleDesk.Decision(decision.name(), String.join("\n", lines) + revocation.warning(), edits, decision.topic());
         }).orElseGet(() -> withWarningAboutOtherLinks(decision));
     }
 

@@ -40,7 +40,7 @@ function add() {
 /** @param {string} name */
 function revoke(name) {
   form({title: `Revoke the link for ${name}`, action: 'Revoke',
-    about: `${name} can then make no changes, but can still view the dashboard on your network. Notifications are not affected.`,
+    about: `The link then stops working. A read-only link that ${name} also has keeps working, and notifications are not affected.`,
     send: () => commit('links/remove', {name})});
 }
 

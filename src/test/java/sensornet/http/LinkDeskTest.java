@@ -3,9 +3,12 @@ package sensornet.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
@@ -23,12 +26,25 @@ class LinkDeskTest {
         logbook.append("maria", edits, outcome -> { });
     }
 
-    /** Phones store their tokens, so later releases must read this entry and derive this token. */
+    private Optional<LinkPass> pass(String token) {
+        return LinkPass.of(token, logbook, List.of(KEY));
+    }
+
+    /** Phones store their tokens, so later releases must read this entry and derive these tokens. */
     @Test
     void storedLinkKeepsItsToken() {
         apply(List.of(Edit.put("link", "salt", Map.of("name", "Anna"))));
-        assertThat(NamedLink.holderOf("33ee42ec2e98903ae0f3720c9fee4284", logbook, List.of(KEY))).contains("Anna");
-        assertThat(NamedLink.holderOf(KEY.viewToken(), logbook, List.of(KEY))).isEmpty();
+        assertThat(pass("33ee42ec2e98903ae0f3720c9fee4284")).hasValueSatisfying(pass -> assertTrue(pass.allowsChanges()));
+        assertThat(pass("e000bfdbaa329117b890e9cc23e49afd")).hasValueSatisfying(pass -> assertFalse(pass.allowsChanges()));
+        assertThat(pass(KEY.viewToken())).isEmpty();
+    }
+
+    @Test
+    void onlyTheRevocationOfALinkWithTheSharedTokenSaysThatItsHolderCanStillView() {
+        apply(List.of(Edit.put("link", "salt", Map.of("name", "Anna"))));
+        apply(desk.add("Ben").edits());
+        assertThat(desk.revoke("Anna").warning()).startsWith("\nWarning: ").contains("can still view", "replace the key");
+        assertEquals("", desk.revoke("Ben").warning());
     }
 
     @Test

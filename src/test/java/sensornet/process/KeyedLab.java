@@ -79,6 +79,11 @@ public final class KeyedLab {
         return ask("link", "--for", name).lines().findFirst().orElseThrow().split("#change=")[1];
     }
 
+    /** Returns the view token of {@code link --for}. */
+    public String viewTokenFor(String name) {
+        return ask("link", "--for", name).split("[=#]")[1];
+    }
+
     /** Returns the status, a blank, and the body. */
     public String get(String id, String path) {
         return send(request(id, path).header("Authorization", "Bearer " + key.viewToken()));

@@ -38,7 +38,7 @@ public final class LinkCommand implements Subcommand {
                 .description("Print the owner's link, which allows every change: acknowledge alarms, add rules, manage people.").build());
         spec.addOption(named(FOR, "Print a colleague's own link, and add it if it does not exist. It allows every change, except to people"
                 + " and links, and the logbook shows each change under that name."));
-        spec.addOption(named(REVOKE, "Stop that name's link from allowing changes, on all hosts."));
+        spec.addOption(named(REVOKE, "End the access of that name's link, on all hosts."));
         spec.addOption(OptionSpec.builder(LIST).description("List the names that have a link.").build());
         spec.usageMessage().header("Shows the dashboard's URL with its token, and a QR code for a phone.", "",
                 "  java -jar peer.jar link --key-file group.key", "      a read-only link",

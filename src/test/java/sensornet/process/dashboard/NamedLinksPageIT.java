@@ -49,7 +49,7 @@ class NamedLinksPageIT {
     }
 
     @Test
-    void colleagueDefrostsUnderHerNameFailsOverAndIsRefusedAfterTheRevocation() throws IOException {
+    void colleagueDefrostsUnderHerNameFailsOverAndIsLockedOutByTheRevocation() throws IOException {
         Commands.assumeWorks("zbarimg", "--version");
         ntfy = new NtfyServer(peers.dir(), "visitor-request-limit-burst: 100000\n");
         lab.options.addAll(List.of("--notify", "maria=ntfy://" + ntfy.address() + "/lab?reply=yes"));
@@ -81,14 +81,9 @@ class NamedLinksPageIT {
         owner.awaitText("#done", "Warning: .* on a, until.*Revoked the link for Anna");
         picture(owner, "revoked");
 
-        anna.awaitText("#access", "^Read-only.*Ask the owner");
+        anna.await("her open tab is locked", "document.getElementById('link') && !document.getElementById('peer')");
+        picture(anna, "locked");
         lab.host("b").feed(List.of("DATA|f2||-4||"));
-        anna.press("#alarms", "Acknowledge");
-        anna.press("dialog", "I have the link");
-        anna.fill("author", "Anna");
-        anna.press("dialog form", "Acknowledge");
-        anna.awaitText("dialog .problem", "^Nothing was changed.*link for Anna");
-        picture(anna, "refused");
         String ben = lab.ask("person", "show", "Ben").replaceFirst("(?s).*(sensornet-\\w+).*", "$1");
         for (String topic : List.of("lab", ben)) {
             Await.until(topic + " gets the thaw", () -> ntfy.poll(topic, "").toString().contains("f2 is at -4"));
@@ -148,6 +143,18 @@ class NamedLinksPageIT {
         open(owner, "a", lab.key.changeToken());
         owner.awaitText("#access", "^Write access\\.$");
         assertEquals(lab.key.changeToken(), owner.evaluate(STORED));
+    }
+
+    @Test
+    void ownerWhoHasTriedAColleaguesLinkStillViewsOnEveryHostAfterRevokingIt() {
+        lab.start("a", "b");
+        open(owner, "a", lab.key.changeToken());
+        owner.open("http://" + lab.host("a").httpAddress() + "/?token=" + lab.viewTokenFor("Anna") + "#change=" + lab.tokenFor("Anna"));
+        owner.awaitText("#done", "keeps the owner’s write access");
+        lab.ask("link", "--revoke", "Anna");
+        assertEquals(true, owner.evaluate("fetch('status').then(response => response.ok)"));
+        lab.kill("a");
+        owner.awaitText("#peer", "^b$");
     }
 
     @Test
