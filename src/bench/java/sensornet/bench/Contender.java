@@ -151,9 +151,13 @@ abstract class Contender {
     }
 
     private static List<String> options(Group group, int index) {
-        return List.of("--peer-id", group.ids.get(index), "--sensor", "stdin", "--bind", group.host(index),
+        List<String> options = new ArrayList<>(List.of("--peer-id", group.ids.get(index), "--sensor", "stdin", "--bind", group.host(index),
                 "--broadcast-port", Integer.toString(group.broadcastPort),
-                "--data-dir", group.base.resolve("data").toString(), "--log-dir", group.base.resolve("logs").toString());
+                "--data-dir", group.base.resolve("data").toString(), "--log-dir", group.base.resolve("logs").toString()));
+        if (!group.host(index).startsWith("127.")) {
+            options.add("--key-file=none");
+        }
+        return options;
     }
 
     private static Contender floor(String name, String mode) {

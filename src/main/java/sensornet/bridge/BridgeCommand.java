@@ -26,10 +26,18 @@ public final class BridgeCommand implements Subcommand {
 
     @Override
     public int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException {
-        ParseResult chosen = line.subcommand();
+        return system(line.subcommand()).run(line.subcommand(), out, err);
+    }
+
+    @Override
+    public void check(ParseResult line) throws UsageException, IOException {
+        system(line.subcommand()).check(line.subcommand());
+    }
+
+    private static Subcommand system(ParseResult chosen) throws UsageException {
         for (Subcommand system : SYSTEMS) {
             if (chosen != null && system.spec().name().equals(chosen.commandSpec().name())) {
-                return system.run(chosen, out, err);
+                return system;
             }
         }
         throw new UsageException("bridge needs the name of the target system: "

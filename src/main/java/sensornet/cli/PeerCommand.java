@@ -98,7 +98,7 @@ public final class PeerCommand {
     private int runNameless(RawOptions raw, PeerConfig checked) throws UsageException, IOException {
         NewDirectories madeLogs = new NewDirectories(checked.log().directory());
         try (MadeUpId name = MadeUpId.take(checked.storage().dataDir(), checked.storage().keepData(), checked.runMark(),
-                checked.namesSensorsAfterItself())) {
+                checked.namesSensorsAfterItself(), checked.isPrivate())) {
             PeerConfig config = ConfigReader.read(raw, name.id());
             int code = run(config);
             if (code != OK || !name.isUsed()) {

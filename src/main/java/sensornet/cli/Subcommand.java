@@ -24,4 +24,8 @@ public interface Subcommand {
      * @throws IOException it failed: its message becomes one line, exit code 1
      */
     int run(ParseResult line, PrintStream out, PrintStream err) throws UsageException, IOException;
+
+    /** Throws as {@link #run} would for wrong options, and has no other effect. An upgrade calls it for commands that run as services. */
+    default void check(ParseResult line) throws UsageException, IOException {
+    }
 }

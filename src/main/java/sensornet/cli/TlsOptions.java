@@ -83,7 +83,7 @@ record TlsOptions(Tls tls, List<GroupKey> keys, HttpToken token, List<String> wa
 
     private static Path path(RawOptions raw, Opt opt) throws UsageException {
         Value value = raw.value(opt);
-        if (value == null) {
+        if (value == null || opt.isNoKey(value.text())) {
             return null;
         }
         if (value.text().isBlank()) {

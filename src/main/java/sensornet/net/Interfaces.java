@@ -48,6 +48,11 @@ public final class Interfaces {
         }
     }
 
+    /** Whether the text itself shows that this host is loopback. No name service is asked, since its answer can change. */
+    public static boolean namesLoopback(String host) {
+        return host.matches("(?i)(.*\\.)?localhost\\.?|127\\.[\\d.]+|0\\.0\\.0\\.0|\\[[0:]*1?]");
+    }
+
     /** Whether Linux has an interface of that name. Java does not see one without an address, as before its link has come up. */
     static boolean exists(String name) {
         return ofKernel().contains(name);

@@ -22,7 +22,7 @@ record PersonBases(Logbook logbook, NotifySettings settings) {
      */
     List<Destination> candidates() {
         List<String> inUse = Person.all(logbook).stream().map(Person::base).toList();
-        List<Destination> found = prefer(ntfyOptions(), option -> inUse.contains(target(option)));
+        List<Destination> found = prefer(ntfyOptions(), option -> inUse.stream().anyMatch(option.sender().traits()::hasTarget));
         found = prefer(found, option -> option.sender().traits().darkMs() > 0);
         return prefer(found, option -> option.spec().delayMs() == 0);
     }
@@ -60,7 +60,7 @@ record PersonBases(Logbook logbook, NotifySettings settings) {
     NtfyTopic topic(Person person) {
         String gone = "no running host has channel " + person.name() + ": " + ChannelHealth.missingBaseAdvice(person.name());
         return settings.senderOf(person).map(NtfyTopic::of)
-                .orElseThrow(() -> missingBase(entry -> entry.traits().target().equals(person.base()), gone));
+                .orElseThrow(() -> missingBase(entry -> entry.traits().hasTarget(person.base()), gone));
     }
 
     private IllegalArgumentException missingBase(Predicate<ChannelOffer.Entry> isBase, String ifNowhere) {

@@ -106,7 +106,7 @@ public final class EarlierRun {
         Path all = directory.resolveSibling(FOLDER);
         try {
             Path dataDir = newFolderIn(Files.createDirectories(all));
-            Path target = Files.createDirectory(dataDir.resolve(directory.toFile().getName()));
+            Path target = Files.copy(directory, dataDir.resolve(directory.toFile().getName())); // The copy is empty, and has the same mode.
             List.of(all, dataDir, target).forEach(NewDirectories::forceName); // Otherwise a power failure could lose the moved files.
             for (String name : names) {
                 Files.move(directory.resolve(name), target.resolve(name));

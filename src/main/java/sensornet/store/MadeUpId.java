@@ -46,8 +46,9 @@ public final class MadeUpId implements AutoCloseable {
      * @param keepData whether this start has {@code --keep-data}, and so continues any directory. Otherwise it takes no directory whose
      *        data is kept, unless it continues that data
      * @param namesSensors whether a real sensor is named after the peer's id
+     * @param isPrivate whether a new directory is closed to other users
      */
-    public static MadeUpId take(Path dataDir, boolean keepData, RunMark run, boolean namesSensors) {
+    public static MadeUpId take(Path dataDir, boolean keepData, RunMark run, boolean namesSensors, boolean isPrivate) {
         NewDirectories parents = new NewDirectories(dataDir);
         List<Path> candidates = new ArrayList<>(earlier(dataDir, keepData, run));
         if (!keepData && namesSensors && candidates.stream().filter(MadeUpId::lasts).count() > 1) {
@@ -62,6 +63,9 @@ public final class MadeUpId implements AutoCloseable {
             closeQuietly(lock);
         }
         Path directory = dataDir.resolve(UUID.randomUUID().toString());
+        if (isPrivate) {
+            NewDirectories.createPrivate(directory);
+        }
         return new MadeUpId(directory, true, parents, lock(directory));
     }
 

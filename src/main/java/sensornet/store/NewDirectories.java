@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,10 +22,19 @@ public final class NewDirectories {
     }
 
     /** Creates a directory and its missing parents, so that they survive a power failure. */
-    public static void create(Path path) throws IOException {
+    public static void create(Path path, FileAttribute<?>... attributes) throws IOException {
         List<Path> made = new NewDirectories(path).missing;
-        Files.createDirectories(path);
+        Files.createDirectories(path, attributes);
         made.forEach(NewDirectories::forceName);
+    }
+
+    /** Creates the missing directories with mode 750, if the file system has modes. Existing ones keep their mode. */
+    public static void createPrivate(Path path) {
+        try {
+            create(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---")));
+        } catch (IOException | UnsupportedOperationException e) {
+            // The code that uses the directory creates it too, and reports a failure with the right advice.
+        }
     }
 
     /** Flushes the directory's entry in its parent, if the system allows that. */

@@ -44,6 +44,9 @@ record ChaosSettings(long seed, boolean quorum, long millis, int perSecond, int 
         List<String> options = new ArrayList<>(List.of("--bind", CutNetwork.INTERFACE, "--http-bind", CutNetwork.INTERFACE, "--sensor",
                 "stdin", "--heartbeat-interval", "300ms", "--heartbeat-timeout", HEARTBEAT_TIMEOUT_MS + "ms", "--election-timeout", "1s",
                 "--join-timeout", "500ms"));
+        if (!tls) {
+            options.add("--key-file=none");
+        }
         if (quorum) {
             options.addAll(List.of("--quorum", Integer.toString(ChaosPlan.QUORUM)));
         }

@@ -88,7 +88,7 @@ class PeerCommandTest {
                 "--heartbeat-timeout", "1", "--election-timeout", "2s", "--join-timeout", "1.5s", "--sensor", "x=mock", "--sensor",
                 "stdin", "--sensor-interval", "0", "--priority", "numeric", "--quorum", "2", "--keep-data", "--fsync", "--keep-for", "400d",
                 "--archive", "/a", "--data-dir", "/d", "--log-dir", "/l", "--http-port", "off", "--http-bind", "eth1",
-                "--max-sensors", "9", "--mdns", "--show-election", "--show-readings").config;
+                "--max-sensors", "9", "--key-file", "none", "--mdns", "--show-election", "--show-readings").config;
         assertEquals("p1", c.peerId());
         assertEquals(new Settings("g", new GroupOptions(2, "numeric", 100, 1_000, 400 * 86_400_000L), Priority.NUMERIC, 2_000, 1_500,
                 List.of(new Seed("a", 1), new Seed("::1", 2))), c.protocol());
@@ -232,7 +232,7 @@ class PeerCommandTest {
     void theEnvironmentGivesEveryOption() {
         Needs.unix("a | in the name of a directory");
         for (Opt opt : Opt.values()) {
-            Outcome outcome = run(Map.of(opt.variable(), "!|"), opt == Opt.BIND ? new String[]{"--sensor", "none"} : new String[0]);
+            Outcome outcome = run(Map.of(opt.variable(), "!|"), opt == Opt.BIND ? new String[]{"--sensor", "mock"} : new String[0]);
             if (opt == Opt.BIND || opt == Opt.HTTP_BIND || opt == Opt.DATA_DIR || opt == Opt.LOG_DIR) {
                 assertEquals(0, outcome.code, opt.flag);
                 assertTrue(outcome.config.toString().contains("!|"), opt.flag);
@@ -262,12 +262,13 @@ class PeerCommandTest {
         }
         for (String[] args : new String[][] {{"--keep-data"}, {"--bind", "192.0.2.1"}, {"--bind", "no-such-interface"}, {"--bind",
                 "0.0.0.0"}, {"--bind", "192.0.2.1", "--keep-data"}}) {
-            Outcome started = run(Map.of("PEER_SENSOR", ""), args);
+            Outcome started = run(Map.of("PEER_SENSOR", "", "PEER_KEY_FILE", "none"), args);
             assertEquals(0, started.code, started.err);
             assertEquals(List.of("none"), started.config.sensing().sensors().stream().map(SensorSpec::source).toList());
             assertEquals(1, started.config.warnings().stream().filter(w -> w.contains(" without --sensor: ")).count());
             for (String sensor : List.of("none", "mock")) {
-                assertEquals(sensor, run(Map.of("PEER_SENSOR", sensor), args).config.sensing().sensors().get(0).source());
+                Outcome chosen = run(Map.of("PEER_SENSOR", sensor, "PEER_KEY_FILE", "none"), args);
+                assertEquals(sensor, chosen.config.sensing().sensors().get(0).source());
             }
         }
     }

@@ -73,7 +73,7 @@ class RealServersIT {
         assertEquals(SendResult.SENT, sender(url).send(List.of(saying("f", TEXT)), "http://page.invalid/"));
         assertEquals(SendResult.SENT, sender(url).send(IntStream.range(0, 900).mapToObj(i -> saying("s" + i, TEXT)).toList(), ""));
         List<Map<?, ?>> got = get(server, "/lab/json?poll=1").lines().<Map<?, ?>>map(RealServersIT::object).toList();
-        assertEquals(List.of(TEXT, "Alarm", 4.0, "http://page.invalid/", saying("f", TEXT).key()),
+        assertEquals(List.of(TEXT, "Alarm", 5.0, "http://page.invalid/", saying("f", TEXT).key()),
                 List.of("message", "title", "priority", "click", "sequence_id").stream().map(got.get(0)::get).toList());
         assertEquals("900 alarms", got.get(1).get("title"));
         assertNull(got.get(1).get("attachment"));
@@ -294,6 +294,46 @@ class RealServersIT {
                 SSLContext.setDefault(usual);
             }
             assertEquals(1.0, object(get(api, "/api/v1/messages")).get("total"));
+        }
+    }
+
+    /** This spelling of the loopback address counts as another machine. */
+    private static String asRemote(String address) {
+        return address.replace("127.0.0.1", "[::ffff:127.0.0.1]");
+    }
+
+    @Test
+    void mailPasswordStaysOffAServerWithoutTlsUnlessItIsLocalOrTheUrlAllowsIt() throws IOException {
+        String smtp = freeAddress();
+        String api = mailpit(smtp, "--smtp-auth-accept-any", "--smtp-auth-allow-insecure");
+        String url = "mailto://anna:pw@" + asRemote(smtp) + "?from=anna@example.org";
+        for (SendResult result : List.of(prove(sender(url)), sender(url).send(ONE, ""))) {
+            assertEquals(SendProblem.Reason.TLS_REQUIRED, result.problem().reason());
+            assertThat(result.problem().text()).contains("no STARTTLS", "mode=insecure");
+        }
+        assertEquals(0.0, object(get(api, "/api/v1/messages")).get("total"));
+        for (String allowed : List.of(url + "&mode=insecure", url.replace("anna:pw@", ""), url.replace(asRemote(smtp), smtp))) {
+            assertEquals(SendResult.SENT, sender(allowed).send(ONE, ""));
+        }
+        assertEquals(sender(url).traits(), sender(url + "&mode=insecure").traits());
+        assertEquals("example.org:25", sender("mailto://anna:pw@example.org").server());
+    }
+
+    @Test
+    void mailPasswordUsesStartTlsAlthoughTheUrlDoesNotAskForIt() throws IOException, GeneralSecurityException, InterruptedException {
+        SSLContext trusting = certificate();
+        SSLContext usual = SSLContext.getDefault();
+        String smtp = freeAddress();
+        mailpit(smtp, "--smtp-tls-cert", "cert.pem", "--smtp-tls-key", "key.pem", "--smtp-auth-accept-any", "--smtp-require-starttls");
+        String url = "mailto://" + asRemote(smtp) + "?user=anna&pass=pw&from=anna@example.org";
+        SendProblem untrusted = prove(sender(url)).problem();
+        assertEquals(SendProblem.Reason.TLS_REQUIRED, untrusted.reason());
+        assertThat(untrusted.text()).contains("not trusted", "mode=insecure");
+        SSLContext.setDefault(trusting);
+        try {
+            assertEquals(SendResult.SENT, sender(url).send(ONE, ""));
+        } finally {
+            SSLContext.setDefault(usual);
         }
     }
 

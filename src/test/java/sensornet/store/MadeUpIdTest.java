@@ -24,7 +24,7 @@ class MadeUpIdTest {
     Path dir;
 
     private String taken(boolean keepData) throws IOException {
-        try (MadeUpId id = MadeUpId.take(dir, keepData, MOCK, false)) {
+        try (MadeUpId id = MadeUpId.take(dir, keepData, MOCK, false, false)) {
             return id.id();
         }
     }
@@ -33,17 +33,17 @@ class MadeUpIdTest {
     void realRunWhoseSensorHasItsIdContinuesADirectoryOnlyIfThereIsNoOther() throws IOException {
         RunMark real = new RunMark("sensors", false, Set.of());
         String first;
-        try (MadeUpId id = MadeUpId.take(dir, false, real, true)) {
+        try (MadeUpId id = MadeUpId.take(dir, false, real, true, false)) {
             first = id.id();
             real.make(new RealDisk(dir.resolve(first)));
         }
         List<String> both;
-        try (MadeUpId again = MadeUpId.take(dir, false, real, true); MadeUpId second = MadeUpId.take(dir, false, real, true)) {
+        try (MadeUpId again = MadeUpId.take(dir, false, real, true, false); MadeUpId second = MadeUpId.take(dir, false, real, true, false)) {
             assertEquals(first, again.id());
             real.make(new RealDisk(dir.resolve(second.id())));
             both = List.of(first, second.id());
         }
-        try (MadeUpId withSensor = MadeUpId.take(dir, false, real, true); MadeUpId without = MadeUpId.take(dir, false, real, false)) {
+        try (MadeUpId withSensor = MadeUpId.take(dir, false, real, true, false); MadeUpId without = MadeUpId.take(dir, false, real, false, false)) {
             assertFalse(both.contains(withSensor.id()));
             assertTrue(both.contains(without.id()));
         }
@@ -53,7 +53,7 @@ class MadeUpIdTest {
     void theNextStartHasTheSameIdAndASecondPeerAnotherOne() throws IOException {
         String first;
         String second;
-        try (MadeUpId one = MadeUpId.take(dir, false, MOCK, false); MadeUpId two = MadeUpId.take(dir, false, MOCK, false)) {
+        try (MadeUpId one = MadeUpId.take(dir, false, MOCK, false, false); MadeUpId two = MadeUpId.take(dir, false, MOCK, false, false)) {
             first = one.id();
             second = two.id();
             assertNotEquals(first, second);
@@ -73,7 +73,7 @@ class MadeUpIdTest {
         Files.createDirectories(dir);
         String cleared = taken(false);
         Path kept;
-        try (MadeUpId first = MadeUpId.take(dir, false, MOCK, false); MadeUpId id = MadeUpId.take(dir, true, MOCK, false)) {
+        try (MadeUpId first = MadeUpId.take(dir, false, MOCK, false, false); MadeUpId id = MadeUpId.take(dir, true, MOCK, false, false)) {
             assertEquals(cleared, first.id());
             kept = dir.resolve(id.id());
             Files.writeString(kept.resolve(KeepMark.NAME), "");
@@ -117,18 +117,18 @@ class MadeUpIdTest {
     @Test
     void afterAFailedStartNothingIsLeftUnlessThereAreReadings() throws IOException {
         Path data = dir.resolve("a/b");
-        MadeUpId id = MadeUpId.take(data, true, MOCK, false);
+        MadeUpId id = MadeUpId.take(data, true, MOCK, false, false);
         Files.writeString(data.resolve(id.id()).resolve("journal"), "");
         assertTrue(id.discard());
         assertFalse(Files.exists(dir.resolve("a")), "the start had made it");
         id.close();
 
-        MadeUpId other = MadeUpId.take(data, true, MOCK, false);
+        MadeUpId other = MadeUpId.take(data, true, MOCK, false, false);
         Files.writeString(data.resolve(other.id()).resolve("s1.csv"), "");
         assertFalse(other.discard());
         assertTrue(Files.exists(data.resolve(other.id()).resolve("s1.csv")));
         other.close();
-        try (MadeUpId again = MadeUpId.take(data, true, MOCK, false)) {
+        try (MadeUpId again = MadeUpId.take(data, true, MOCK, false, false)) {
             assertFalse(again.discard(), "an earlier start had made it");
         }
     }
@@ -147,7 +147,7 @@ class MadeUpIdTest {
 
     private boolean isDiscarded(String file, byte[] content, boolean kept) throws IOException {
         Path data = Files.createTempDirectory(dir, "data");
-        try (MadeUpId id = MadeUpId.take(data, true, MOCK, false)) {
+        try (MadeUpId id = MadeUpId.take(data, true, MOCK, false, false)) {
             Files.write(data.resolve(id.id()).resolve(file), content);
             if (kept) {
                 Files.writeString(data.resolve(id.id()).resolve(KeepMark.NAME), "");
@@ -161,7 +161,7 @@ class MadeUpIdTest {
     void aDirectoryThatOnlyLooksLikeOneIsNotTaken(@TempDir Path data) throws IOException {
         String name = "00000000-0000-0000-0000-000000000000";
         Files.createDirectories(data.resolve(name));
-        try (MadeUpId id = MadeUpId.take(data, false, MOCK, false)) {
+        try (MadeUpId id = MadeUpId.take(data, false, MOCK, false, false)) {
             assertNotEquals(name, id.id());
         }
     }

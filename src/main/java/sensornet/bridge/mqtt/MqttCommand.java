@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.TrustManagerFactory;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.bridge.BridgeMetrics;
 import sensornet.bridge.BridgeOptions;
@@ -28,6 +29,7 @@ import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.client.ReadingProgress;
+import sensornet.net.Interfaces;
 import sensornet.tls.SecretFiles;
 
 /** {@code bridge mqtt}: publishes every reading on an MQTT 5 broker. See {@link MqttBridge}. */
@@ -60,7 +62,9 @@ public final class MqttCommand implements Subcommand {
                 + " Each sensor's latest values are still published."));
         spec.addOption(option("--user", "NAME", "The user name for the broker login. Default: none."));
         spec.addOption(option("--password-file", "FILE", "A file whose first line is the password of --user."));
-        spec.addOption(flag("--broker-tls", "Use TLS, and check the broker's certificate."));
+        spec.addOption(OptionSpec.builder("--broker-tls").type(boolean.class).arity("0..1").fallbackValue("true").paramLabel("true|false")
+                .description("Use TLS, and check the broker's certificate. A password for another machine needs TLS,"
+                        + " or --broker-tls=false to send it unencrypted.").build());
         spec.addOption(option("--broker-ca", "FILE",
                 "The CA that signed the broker's certificate, as a PEM file. Default: the CAs that Java trusts."));
         BridgeOptions.addTo(spec);
@@ -105,6 +109,11 @@ public final class MqttCommand implements Subcommand {
         return 0;
     }
 
+    @Override
+    public void check(ParseResult line) throws UsageException, IOException {
+        broker(line);
+    }
+
     private static int rate(ParseResult line) throws UsageException {
         String text = line.matchedOptionValue("--rate", null);
         if (text != null && !text.matches("[1-9]\\d{0,6}")) {
@@ -118,7 +127,7 @@ public final class MqttCommand implements Subcommand {
         if (text == null) {
             throw new UsageException("--broker HOST[:PORT] is missing");
         }
-        boolean secure = line.hasMatchedOption("--broker-tls");
+        boolean secure = line.matchedOptionValue("--broker-tls", false);
         Matcher address = ADDRESS.matcher(text);
         if (!address.matches() || address.group(2) != null && !isPort(address.group(2))) {
             throw new UsageException("--broker " + text + " must be HOST or HOST:PORT");
@@ -131,6 +140,10 @@ public final class MqttCommand implements Subcommand {
         Path password = BridgeOptions.path(line, "--password-file");
         if (password != null && user == null) {
             throw new UsageException("--password-file needs --user");
+        }
+        if (password != null && !line.hasMatchedOption("--broker-tls") && !Interfaces.namesLoopback(address.group(1))) {
+            throw new UsageException("the password for --broker " + text + " would travel unencrypted: add --broker-tls if the broker"
+                    + " has TLS, or else --broker-tls=false");
         }
         int port = address.group(2) != null ? Integer.parseInt(address.group(2)) : secure ? TLS_PORT : PORT;
         return new MqttBroker(address.group(1).replaceAll("[\\[\\]]", ""), port, secure ? tls(ca) : null, user,

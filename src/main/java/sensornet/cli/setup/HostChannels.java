@@ -5,6 +5,7 @@ import java.util.List;
 import sensornet.cli.Opt;
 import sensornet.notify.NotifySettings;
 import sensornet.notify.NotifySettings.Destination;
+import sensornet.notify.delivery.Person;
 
 /** Finds the destinations of a {@code --notify} value, and checks or adds its URL parameters. */
 final class HostChannels {
@@ -26,6 +27,10 @@ final class HostChannels {
 
     static boolean hasImmediateChannel(HostOptions options) {
         return all(options).stream().anyMatch(each -> each.spec().delayMs() == 0);
+    }
+
+    static boolean hasBaseOf(Person person, HostOptions options) {
+        return all(options).stream().anyMatch(each -> each.sender().traits().hasTarget(person.base()));
     }
 
     static boolean isReadByPeople(String channel) {

@@ -30,7 +30,6 @@ import sensornet.cli.Secrets;
 import sensornet.cli.UsageException;
 import sensornet.http.OwnNames;
 import sensornet.notify.channel.ChannelOption;
-import sensornet.notify.channel.Sender;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.source.SensorIds;
 import sensornet.store.DataDirectory;
@@ -184,8 +183,9 @@ final class HostOptions {
         }
         try {
             ChannelOption channel = ChannelOption.parse(value);
+            // The scheme does not count, so that a URL with TLS replaces the one without.
             return !channel.name().isEmpty() ? channel.name()
-                    : channel.senders().stream().map(Sender::destination).toList() + channel.after();
+                    : channel.senders().stream().map(each -> each.destination().replaceFirst("^https?:", "")).toList() + channel.after();
         } catch (IllegalArgumentException e) {
             return value; // check() will report the invalid value.
         }
@@ -303,8 +303,17 @@ final class HostOptions {
         return tokens;
     }
 
+    boolean namesKeyFile() {
+        return has(Opt.KEY_FILE) && !declinesKey();
+    }
+
+    /** Returns whether the owner has chosen {@code --key-file none}. */
+    boolean declinesKey() {
+        return Opt.KEY_FILE.isNoKey(get(Opt.KEY_FILE, ""));
+    }
+
     Path keyFile() {
-        return has(Opt.KEY_FILE) ? Path.of(get(Opt.KEY_FILE, "")) : defaultKeyFile();
+        return namesKeyFile() ? Path.of(get(Opt.KEY_FILE, "")) : defaultKeyFile();
     }
 
     Path defaultKeyFile() {
@@ -312,6 +321,9 @@ final class HostOptions {
     }
 
     List<GroupKey> keys() throws IOException {
+        if (declinesKey()) {
+            return List.of();
+        }
         return !newKeys.isEmpty() || !Files.exists(keyFile()) ? newKeys : GroupKey.read(keyFile());
     }
 
@@ -334,7 +346,7 @@ final class HostOptions {
         Map<String, String> variables = variables();
         variables.computeIfPresent(Opt.SENSOR_OPTION.variable(), (name, text) -> tokens.withoutUnwritten(text));
         if (!newKeys.isEmpty()) {
-            variables.remove(Opt.KEY_FILE.variable()); // The key file is not written yet.
+            variables.put(Opt.KEY_FILE.variable(), Opt.NO_KEY); // The key file is not written yet.
             variables.remove(Opt.HTTP_TOKEN_FILE.variable()); // Without the key, this option may be rejected.
         }
         try {

@@ -52,7 +52,7 @@ final class SetupGroup {
      * @param hasRecorded whether the host has run with these options
      */
     void keepOrCreate(boolean hasRecorded) throws IOException {
-        if (options.has(Opt.TLS_KEYSTORE) || (hasRecorded && !options.has(Opt.KEY_FILE))) {
+        if (options.has(Opt.TLS_KEYSTORE) || options.declinesKey() || (hasRecorded && !options.has(Opt.KEY_FILE))) {
             return;
         }
         if (!Files.exists(options.keyFile()) && Files.exists(options.defaultKeyFile())) {
@@ -157,7 +157,7 @@ final class SetupGroup {
     }
 
     void showJoinLine() throws IOException {
-        if (!options.has(Opt.KEY_FILE)) {
+        if (!options.namesKeyFile()) {
             prompter.say("\nThis group has no key, so there is no join line for other hosts: see reference/security.md.");
             return;
         }

@@ -254,9 +254,9 @@ final class SetupLosses {
     }
 
     private void checkPeople() {
-        List<String> lost = before.all(Opt.NOTIFY).stream().flatMap(channel -> HostChannels.lost(channel, after).stream())
-                .map(HostChannels::target).toList();
-        List<String> names = logbook.people().stream().filter(person -> lost.contains(person.base())).map(Person::name).sorted().toList();
+        List<String> names = logbook.people().stream()
+                .filter(person -> HostChannels.hasBaseOf(person, before) && !HostChannels.hasBaseOf(person, after))
+                .map(Person::name).sorted().toList();
         if (!names.isEmpty()) {
             losses.add("These people's topics are derived from a topic that you are removing: " + String.join(", ", names)
                     + ". Once it is removed from every host, they get no alarms until you press 'New code' on the dashboard"
@@ -272,7 +272,8 @@ final class SetupLosses {
             return;
         }
         List<String> own = before.keys().stream().map(GroupKey::fingerprint).toList();
-        boolean hasOtherKey = after.keys().stream().noneMatch(key -> own.contains(key.fingerprint())) && after.has(Opt.KEY_FILE);
+        boolean involvesKey = before.namesKeyFile() || after.namesKeyFile();
+        boolean hasOtherKey = involvesKey && after.keys().stream().noneMatch(key -> own.contains(key.fingerprint()));
         List<String> causes = Stream.concat(SetupGroup.MUST_MATCH.stream().filter(this::changes).map(opt -> opt.flag),
                 hasOtherKey ? Stream.of("key") : Stream.empty()).toList();
         List<String> refused = Stream.of(Opt.PRIORITY, Opt.QUORUM, Opt.KEEP_FOR).filter(this::changes).map(opt -> opt.flag).toList();
@@ -282,7 +283,8 @@ final class SetupLosses {
                     + ". Stop the peer on every host first, and then make this change on each.");
         } else if (!causes.isEmpty()) {
             losses.add("With a different " + String.join(" and ", causes) + ", this host and " + String.join(", ", otherMembers)
-                    + " will record separately and report each other as missing, until you paste the new join line on the other hosts.");
+                    + " will record separately and report each other as missing, until you "
+                    + (after.declinesKey() ? "make the same change" : "paste the new join line") + " on the other hosts.");
         }
         if (changes(Opt.BIND) && Interfaces.isThisMachineOnly(next.network().bind())) {
             losses.add("With --bind " + next.network().bind() + ", this host no longer reaches " + String.join(", ", otherMembers) + ".");

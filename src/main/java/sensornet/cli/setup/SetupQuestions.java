@@ -264,7 +264,7 @@ final class SetupQuestions {
      * knows a topic can read and acknowledge alarms.
      */
     private void revokeAccess() throws IOException {
-        if (!options.has(Opt.KEY_FILE)) {
+        if (!options.namesKeyFile()) {
             throw new IllegalArgumentException("this group has no key that setup could change: see reference/security.md");
         }
         people.sayWhoStays();

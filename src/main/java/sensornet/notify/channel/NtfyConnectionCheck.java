@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import sensornet.internal.health.Finding;
 import sensornet.internal.message.ChannelTraits;
+import sensornet.net.Interfaces;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.SendProblem;
 import sensornet.notify.delivery.SendResult;
@@ -16,7 +17,6 @@ final class NtfyConnectionCheck {
     private static final Double DELAY_WITHOUT_CACHE = 40_002.0;
     private static final Double TOO_MANY_LOGINS = 42_909.0;
     private static final long RECHECK_MS = 300_000;
-    private static final Pattern LOOPBACK = Pattern.compile("(.*\\.)?localhost\\.?|127\\.[\\d.]+|0\\.0\\.0\\.0|\\[[0:]*1?]");
     private static final Pattern LOCAL_NAME = Pattern.compile("[\\w-]+|.*\\.(local|lan|internal|home\\.arpa)\\.?");
 
     private final NtfyEndpoint topic;
@@ -74,7 +74,7 @@ final class NtfyConnectionCheck {
      */
     List<Finding> findings(String channel) {
         List<Finding> found = new ArrayList<>();
-        boolean isLoopback = LOOPBACK.matcher(host).matches();
+        boolean isLoopback = Interfaces.namesLoopback(host);
         if (refusesButtons) {
             found.add(Finding.trouble(Finding.BUTTONS_REFUSED, channel, "the server refuses the buttons of channel " + channel
                     + ", which send no credentials (HTTP 401 or 403)", "on the server, run: ntfy access everyone TOPIC-reply write")

@@ -5,6 +5,7 @@ import static sensornet.notify.channel.ChannelUrl.require;
 import java.net.URI;
 import java.util.Map;
 import sensornet.alarm.Notice;
+import sensornet.net.Interfaces;
 import sensornet.notify.delivery.SendResult;
 
 /** An ntfy topic's URL and login. Also interprets the server's replies. The topic's name is secret, since it grants read access. */
@@ -48,6 +49,16 @@ final class NtfyEndpoint {
         uri = other.uri.resolve("/" + topic);
         secret = other.secret;
         authorization = other.authorization;
+    }
+
+    /** Returns whether the login crosses a network unencrypted. */
+    boolean exposesLogin() {
+        return !secret.isEmpty() && uri.getScheme().equals("http") && !Interfaces.namesLoopback(ChannelUrl.Server.of(uri).host());
+    }
+
+    /** Returns this topic's URL with https in place of http, or the reverse. */
+    String withOtherScheme() {
+        return (uri.getScheme().equals("http") ? "https:" : "http:") + uri.getRawSchemeSpecificPart();
     }
 
     /** Returns the URL of a companion topic, such as {@code TOPIC-reply}. Its name derives from this topic's, so it is secret too. */

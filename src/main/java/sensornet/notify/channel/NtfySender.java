@@ -40,18 +40,23 @@ final class NtfySender extends ReadableSender {
     private final String priority;
     private final String tags;
     private final String click;
+    /** Whether the URL has {@code tls=no}. */
+    private final boolean declinesTls;
 
     private NtfySender(ChannelUrl url, String base, String name) {
         topic = new NtfyEndpoint(url, base, name);
         boolean hasButtons = url.readFlag("reply");
         quota = new NtfyQuota(topic, hasButtons);
         String level = url.choice("priority", "min", "low", "default", "high", "max", "urgent", "1", "2", "3", "4", "5");
-        priority = level.isEmpty() ? "high" : level;
+        priority = level.isEmpty() ? "5" : level; // Do Not Disturb mutes every lower priority.
         schedule = new NtfySchedule(topic, quota, priority);
         tags = url.parameter("tags", "xtags");
         click = url.parameter("click");
         traits = new ChannelTraits(Kind.NTFY.word(), ChannelUrl.fingerprint(topic.uri.toString()), hasButtons,
-                NtfySchedule.parse(url.parameter("dark")));
+                NtfySchedule.parse(url.parameter("dark")), ChannelUrl.fingerprint(topic.withOtherScheme()));
+        declinesTls = !url.parameter("tls").isEmpty();
+        require(!declinesTls || !url.readFlag("tls"), "tls= can only be no: for TLS, write ntfys://");
+        require(!declinesTls || url.scheme.equals("ntfy"), "ntfys:// always uses TLS: leave tls=no out, or write ntfy://");
         check = new NtfyConnectionCheck(topic, traits);
         require((tags + click).matches("[ -~]{0,400}"), "tags= and click= must be ASCII, and at most 400 characters in total");
     }
@@ -67,13 +72,14 @@ final class NtfySender extends ReadableSender {
         schedule = new NtfySchedule(topic, quota, priority);
         tags = "";
         click = "";
+        declinesTls = base.declinesTls;
         traits = person.traits();
         check = new NtfyConnectionCheck(topic, traits);
     }
 
     @Override
     public Optional<Sender> forPerson(Person person) {
-        return traits.target().equals(person.base()) ? Optional.of(new NtfySender(this, person)) : Optional.empty();
+        return traits.hasTarget(person.base()) ? Optional.of(new NtfySender(this, person)) : Optional.empty();
     }
 
     static List<Sender> of(ChannelUrl url) {
@@ -114,6 +120,14 @@ final class NtfySender extends ReadableSender {
     @Override
     public ChannelTraits traits() {
         return traits;
+    }
+
+    @Override
+    public String refusal() {
+        if (declinesTls || !topic.exposesLogin()) {
+            return "";
+        }
+        return "the password or token would travel unencrypted: write ntfys:// if the server has TLS, or else add tls=no to the URL";
     }
 
     @Override

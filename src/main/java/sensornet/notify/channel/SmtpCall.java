@@ -23,6 +23,7 @@ import java.util.Properties;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
+import javax.net.ssl.SSLException;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
@@ -43,6 +44,7 @@ final class SmtpCall {
     private static final int MAX_REPLY_BYTES = 256 * 1024;
     /** This reply code does not count as a deferral, because a smaller email may fit. */
     private static final int OUT_OF_STORAGE = 452;
+    private static final int TLS_NOT_AVAILABLE = 454;
 
     private final MailAccount account;
     private final SummaryHooks.Attachment file;
@@ -168,16 +170,28 @@ final class SmtpCall {
             return code / 100 == 4 ? SendResult.failed(SendProblem.of(Reason.LOGIN_DEFERRED, problem))
                     : SendResult.refused(SendProblem.of(Reason.LOGIN_REFUSED, problem));
         }
+        boolean quotable = cause instanceof SMTPAddressFailedException || cause instanceof SMTPSendFailedException;
+        if (code == TLS_NOT_AVAILABLE && !quotable && account.impliesTls) {
+            return SendResult.failed(withWayOut(SendProblem.of("SMTP " + code + ", the server cannot start TLS: check its certificate")));
+        }
         if (code >= 400) {
-            boolean quotable = cause instanceof SMTPAddressFailedException || cause instanceof SMTPSendFailedException;
             String problem = "SMTP " + (quotable ? Problems.quote(cause.getMessage(), account.password, to, account.from) : code);
             Reason reason = code == OUT_OF_STORAGE ? Reason.OTHER : Reason.DEFERRED;
             return code >= 500 ? SendResult.refused(problem) : SendResult.failed(SendProblem.of(reason, problem));
         }
         if (String.valueOf(failure.getMessage()).startsWith("STARTTLS is required")) {
-            return SendResult.refused("the server offers no STARTTLS: check the port and mode=");
+            return SendResult.refused(withWayOut(SendProblem.of("the server offers no STARTTLS: check the port and mode=")));
         }
-        return SendResult.failed(Problems.of(failure));
+        boolean isTlsFailure = failure.getCause() instanceof SSLException;
+        return SendResult.failed(isTlsFailure ? withWayOut(Problems.of(failure)) : Problems.of(failure));
+    }
+
+    /** Extends a failure of TLS, if the URL has not asked for TLS. A timeout or a broken connection is no such failure. */
+    private SendProblem withWayOut(SendProblem problem) {
+        if (!account.impliesTls || problem.isUnanswered()) {
+            return problem;
+        }
+        return SendProblem.of(Reason.TLS_REQUIRED, problem.text() + "; or add mode=insecure to the URL, to send the password unencrypted");
     }
 
     private static int replyCode(Exception cause, int lastCode) {

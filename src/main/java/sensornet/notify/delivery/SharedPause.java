@@ -34,7 +34,7 @@ final class SharedPause {
      */
     void holdBack(List<PersonChannel> people, List<Seen<Turn>> turns, DeliveryState state) {
         for (PersonChannel channel : people) {
-            turns.stream().filter(turn -> isPauseOf(channel.person(), turn.value())).forEach(turn -> latest
+            turns.stream().filter(turn -> isPauseOf(channel, turn.value(), state)).forEach(turn -> latest
                     .merge(channel.person().base(), new Pause(turn.since(), turn.value().target()), (a, b) -> b.since > a.since ? b : a));
         }
         List<String> targets = people.stream().map(channel -> channel.entry().traits().target()).toList();
@@ -48,8 +48,12 @@ final class SharedPause {
         }
     }
 
-    private static boolean isPauseOf(Person person, Turn turn) {
-        boolean isOfBase = turn.target().equals(person.base()) && turn.failures() <= MAX_YIELDS;
-        return turn.holdMs() > 0 && (isOfBase || turn.target().equals(person.traits().target()));
+    private static boolean isPauseOf(PersonChannel channel, Turn turn, DeliveryState state) {
+        return turn.holdMs() > 0 && (turn.target().equals(channel.entry().traits().target()) || isOfBase(channel, turn, state));
+    }
+
+    private static boolean isOfBase(PersonChannel channel, Turn turn, DeliveryState state) {
+        return turn.failures() <= MAX_YIELDS && state.channels.values().stream().map(each -> each.traits)
+                .anyMatch(traits -> channel.hasBase(traits) && traits.hasTarget(turn.target()));
     }
 }

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import sensornet.cli.UsageException;
 import sensornet.sensor.Mosquitto;
 import sensornet.tls.TestCa;
 
@@ -110,10 +111,8 @@ class MqttLoginTest {
     @Test
     @Tag("long")
     void aUserLogsInWithTheRightPasswordAndOverTls() throws Exception {
-        Mosquitto.assumeInstalled();
+        Path users = userShip();
         String authority = pem("ca.pem", "CERTIFICATE", ca.certificate().getEncoded()).toString();
-        Path users = dir.resolve("users");
-        assertEquals(0, new ProcessBuilder("mosquitto_passwd", "-b", "-c", users.toString(), "ship", "right").inheritIO().start().waitFor());
         String right = Files.writeString(dir.resolve("right"), "right\n").toString();
         String wrong = Files.writeString(dir.resolve("wrong"), "wrong\n").toString();
         List<String> settings = new ArrayList<>(List.of("allow_anonymous false", "password_file " + users));
@@ -125,6 +124,27 @@ class MqttLoginTest {
             assertRefused("requires a login: add --user", Arrays.copyOf(options, options.length - 2));
             assertEquals(0, send(with(options, "--password-file", right)));
         }
+    }
+
+    @Test
+    @Tag("long")
+    void passwordGoesUnencryptedToAnotherMachineOnlyWithTlsSwitchedOff() throws Exception {
+        String password = Files.writeString(dir.resolve("password"), "right\n").toString();
+        try (Mosquitto broker = new Mosquitto(dir, "allow_anonymous false", "password_file " + userShip())) {
+            // This spelling of the loopback address counts as another machine.
+            String[] options = {"--broker", "[::ffff:127.0.0.1]:" + broker.port(), "--user", "ship", "--password-file", password};
+            assertThrows(UsageException.class, () -> send(options));
+            assertEquals(0, send(with(options, "--broker-tls=false")));
+            assertEquals(0, send(with(options, "--broker-tls", "false")));
+        }
+    }
+
+    /** Returns a broker's password file with one user. */
+    private Path userShip() throws IOException, InterruptedException {
+        Mosquitto.assumeInstalled();
+        Path users = dir.resolve("users");
+        assertEquals(0, new ProcessBuilder("mosquitto_passwd", "-b", "-c", users.toString(), "ship", "right").inheritIO().start().waitFor());
+        return users;
     }
 
     private static String[] with(String[] options, String... more) {

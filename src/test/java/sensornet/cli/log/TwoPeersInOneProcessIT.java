@@ -87,7 +87,7 @@ class TwoPeersInOneProcessIT {
     @Test
     void failedStartupOfASecondPeerDoesNotEndTheLogOfTheFirst() throws IOException {
         startPeer("first", "");
-        type("--sensor none --bind no-such-interface");
+        type("--sensor none --bind no-such-interface --key-file none");
         awaitConsole("A peer has ended with code 1");
         type(LOG_A_LINE);
         awaitConsole("The program has logged");

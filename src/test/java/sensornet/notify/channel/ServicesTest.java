@@ -74,13 +74,13 @@ class ServicesTest {
     }
 
     @Test
-    void onlyARecoveryIsTitledAllClearAndPastAlarmsHaveHighPriority() {
+    void onlyARecoveryIsTitledAllClearAndPastAlarmsHaveTopPriority() {
         assertEquals("All clear|default|white_check_mark|f cleared", shown(cleared("f")));
         assertEquals("Alarm ended, not resolved|default|warning|f ended", shown(unresolved("f")));
         assertEquals("1 alarm ended, not resolved, 1 cleared|default|warning|f ended\ng cleared", shown(cleared("g"), unresolved("f")));
-        assertEquals("Alarm|high|rotating_light|f/2 raised", shown(unresolved("f/1"), raised("f/2")));
-        assertEquals("Past alarm|high|rotating_light|f raised. Then: f cleared", shown(raised("f"), cleared("f")));
-        assertEquals("1 alarm, 2 past alarms|high|rotating_light|f/3 raised\nf/1 raised\nf/2 raised",
+        assertEquals("Alarm|5|rotating_light|f/2 raised", shown(unresolved("f/1"), raised("f/2")));
+        assertEquals("Past alarm|5|rotating_light|f raised. Then: f cleared", shown(raised("f"), cleared("f")));
+        assertEquals("1 alarm, 2 past alarms|5|rotating_light|f/3 raised\nf/1 raised\nf/2 raised",
                 shown(raised("f/3"), late(raised("f/1")), late(cleared("f/1")), late(raised("f/2")), late(cleared("f/2"))));
         assertEquals(true, WebCall.object(NoticeJson.of(late(raised("f")), "")).get("late"));
     }
@@ -233,7 +233,7 @@ class ServicesTest {
 
     @Test
     void ntfyUrlWithALocalServerOrLowPriorityCausesFindings() {
-        Map.of("localhost/t?reply=yes&dark=45m", "[buttons_local, dark_local, low_priority]", "[::1]/t?reply=yes&priority=5",
+        Map.of("localhost/t?reply=yes&dark=45m&priority=4", "[buttons_local, dark_local, low_priority]", "[::1]/t?reply=yes",
                 "[buttons_local]", "pi.local/t?reply=yes&dark=45m&priority=max", "[dark_local]", "a.invalid/t?dark=45m&priority=5", "[]")
                 .forEach((url, kinds) -> assertEquals(kinds,
                         sender("ntfy://" + url).findings("c").stream().map(Finding::kind).toList().toString()));

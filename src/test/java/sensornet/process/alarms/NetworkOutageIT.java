@@ -47,8 +47,9 @@ class NetworkOutageIT extends WalkSite {
 
     private void setUp() {
         for (int host = 1; host <= 3; host++) {
-            List<String> options = new ArrayList<>(List.of("--bind", Lan.INTERFACE, "--broadcast-port", "9999", "--keep-data",
-                    "--sensor", "exec:echo temp=-20", "--sensor-interval", "1s", "--notify", "ntfy://" + NTFY + "/lab?priority=5"));
+            List<String> options = new ArrayList<>(List.of("--bind", Lan.INTERFACE, "--key-file=none", "--broadcast-port", "9999",
+                    "--keep-data", "--sensor", "exec:echo temp=-20", "--sensor-interval", "1s",
+                    "--notify", "ntfy://" + NTFY + "/lab?priority=5"));
             options.addAll(Peers.QUICK);
             hosts.add(peers.startAt(peers.dir().resolve("data"), "lab" + host, lan.host(host), options));
         }

@@ -106,7 +106,8 @@ class HttpIT {
     void anotherHostSeesThePageWhereTheUserPutItAndNeedsTheTokenIfThereIsOne() throws IOException {
         Path token = Files.writeString(peers.dir().resolve("token"), "0123456789abcdefg\n");
         try (Lan lan = new Lan(2)) {
-            List<String> options = List.of("--bind", Lan.INTERFACE, "--sensor", "none", "--http-bind", Lan.INTERFACE, "--http-port");
+            List<String> options = List.of("--bind", Lan.INTERFACE, "--key-file=none", "--sensor", "none",
+                    "--http-bind", Lan.INTERFACE, "--http-port");
             PeerProcess open = peers.startAt(peers.dir().resolve("d1"), "open", lan.host(1), with(options, "8080"));
             PeerProcess closed = peers.startAt(peers.dir().resolve("d2"), "closed", lan.host(1),
                     with(options, "8081", "--http-token-file", token.toString()));

@@ -59,7 +59,7 @@ class HealIT {
         lan = new Lan(2);
         for (int i = 1; i <= 2; i++) {
             all.add(peers.startAt(peers.dir().resolve("data"), "p" + i, lan.host(i), Stream.concat(
-                    Stream.of("--bind", Lan.INTERFACE, "--sensor", "stdin"), Stream.of(options)).toList()));
+                    Stream.of("--bind", Lan.INTERFACE, "--key-file=none", "--sensor", "stdin"), Stream.of(options)).toList()));
         }
         Peers.awaitOneGroup(all);
         Streams streams = new Streams(all, READINGS_A_SECOND);

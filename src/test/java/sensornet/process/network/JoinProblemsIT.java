@@ -30,7 +30,7 @@ class JoinProblemsIT {
     void hostJoiningOverALinkThatDropsFullSizePacketsLogsAnMtuWarning() throws IOException {
         try (Lan lan = new Lan(2)) {
             lan.limitPackets(2, 1_400);
-            List<String> options = List.of("--bind", Lan.INTERFACE, "--sensor", "stdin");
+            List<String> options = List.of("--bind", Lan.INTERFACE, "--key-file=none", "--sensor", "stdin");
             PeerProcess leader = peers.startAt(peers.dir().resolve("data"), "lab1", lan.host(1), options);
             Peers.awaitOneGroup(List.of(leader));
             leader.feed(Readings.lines("s", 1, ROWS));
@@ -51,7 +51,7 @@ class JoinProblemsIT {
         try (Lan lan = new Lan(3)) {
             lan.limitPackets(3, 1_400);
             lan.moveToIsland(3);
-            List<String> options = List.of("--bind", Lan.INTERFACE, "--sensor", "stdin");
+            List<String> options = List.of("--bind", Lan.INTERFACE, "--key-file=none", "--sensor", "stdin");
             PeerProcess lab1 = peers.startAt(peers.dir().resolve("data"), "lab1", lan.host(1), options);
             PeerProcess lab2 = peers.startAt(peers.dir().resolve("data"), "lab2", lan.host(2), options);
             PeerProcess far = peers.startAt(peers.dir().resolve("data"), "far", lan.host(3), options);

@@ -81,7 +81,7 @@ class KeyIT {
             List<PeerProcess> hosts = new ArrayList<>();
             for (int i = 1; i <= 2; i++) {
                 List<String> options = new ArrayList<>(Peers.QUICK);
-                options.addAll(List.of("--bind", Lan.INTERFACE, "--sensor", "none", "--group", "lab", "--mdns"));
+                options.addAll(List.of("--bind", Lan.INTERFACE, "--sensor", "none", "--group", "lab", "--mdns", "--key-file=none"));
                 Path data = peers.dir().resolve("data");
                 hosts.add(peers.startAt(data, "h" + i, lan.host(i), options));
             }

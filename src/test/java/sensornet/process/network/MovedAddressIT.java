@@ -47,7 +47,7 @@ class MovedAddressIT {
 
     private PeerProcess start(int host, String... options) {
         return peers.startAt(peers.dir().resolve("data"), "p" + host, lan.host(host),
-                Stream.concat(QUICK.stream(), Stream.of(options)).toList());
+                Stream.of(QUICK, List.of("--key-file=none"), List.of(options)).flatMap(List::stream).toList());
     }
 
     private List<PeerProcess> startThree() {

@@ -75,7 +75,7 @@ class PartialNetworkIT {
 
     private PeerProcess start(CutNetwork network, int host, int quorum) {
         List<String> options = new ArrayList<>(Peers.QUICK);
-        options.addAll(List.of("--bind", CutNetwork.INTERFACE, "--sensor", "stdin", "--quorum", "" + quorum));
+        options.addAll(List.of("--bind", CutNetwork.INTERFACE, "--key-file=none", "--sensor", "stdin", "--quorum", "" + quorum));
         return peers.startAt(peers.dir().resolve("data"), "p" + host,
                 PeerProcess.Launch.by(network.on(host).toArray(String[]::new)), options);
     }

@@ -70,7 +70,7 @@ class PartitionIT {
     private void startHosts(int count, String... options) {
         lan = new Lan(count);
         all = IntStream.rangeClosed(1, count).mapToObj(i -> peers.startAt(peers.dir().resolve("data"), "p" + i,
-                lan.host(i), Stream.concat(Stream.of("--bind", Lan.INTERFACE, "--broadcast-port", "9999", "--sensor",
+                lan.host(i), Stream.concat(Stream.of("--bind", Lan.INTERFACE, "--key-file=none", "--broadcast-port", "9999", "--sensor",
                         "stdin", "--join-timeout", "500ms", "--election-timeout", "1s", "--heartbeat-interval",
                         "300ms", "--heartbeat-timeout", "1500ms"), Stream.of(options)).toList())).toList();
         Peers.awaitOneGroup(all);

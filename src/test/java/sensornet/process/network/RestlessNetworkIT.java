@@ -84,7 +84,7 @@ class RestlessNetworkIT {
 
     private PeerProcess start(int host) {
         PeerProcess peer = peers.startAt(peers.dir().resolve("data"), "p" + host, lan.host(host), Stream.concat(
-                Stream.of("--bind", Lan.INTERFACE, "--broadcast-port", "9999", "--sensor", "stdin", "--join-timeout",
+                Stream.of("--bind", Lan.INTERFACE, "--key-file=none", "--broadcast-port", "9999", "--sensor", "stdin", "--join-timeout",
                         "500ms", "--election-timeout", "1s", "--heartbeat-interval", "200ms", "--heartbeat-timeout",
                         "1s"), options.stream()).toList());
         String sensor = Streams.sensor(peer) + "-" + feeders.size();

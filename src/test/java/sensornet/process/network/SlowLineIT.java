@@ -57,7 +57,7 @@ class SlowLineIT {
     private PeerProcess start(CutNetwork network, int host) {
         return peers.startAt(peers.dir().resolve("data"), "p" + host,
                 PeerProcess.Launch.by(network.on(host).toArray(String[]::new)),
-                List.of("--bind", CutNetwork.INTERFACE, "--sensor", "stdin"));
+                List.of("--bind", CutNetwork.INTERFACE, "--key-file=none", "--sensor", "stdin"));
     }
 
     /** Bytes that came to the second host, with all headers. */

@@ -31,7 +31,8 @@ class UnattendedHostIT {
 
     private PeerProcess start(String id, PeerProcess.Launch launch, String... options) {
         return peers.startAt(peers.dir().resolve(id), id, launch, Stream.of(Peers.QUICK, List.of("--broadcast-port",
-                "" + peers.broadcastPort(), "--sensor-interval", "200ms"), List.of(options)).flatMap(List::stream).toList());
+                "" + peers.broadcastPort(), "--sensor-interval", "200ms", "--key-file=none"), List.of(options))
+                .flatMap(List::stream).toList());
     }
 
     /** The output of a command on the host of that peer, whatever its exit code. */
