@@ -86,6 +86,7 @@ if command -v restic >/dev/null; then
 fi
 
 rm "$timer" # as systemctl disable does
+touch -d @1000000000 "$root/usr/share/sensornet/peer.jar" # marks this release's jar
 echo PEER_SENSOR=iio >>"$root/etc/sensornet/peer.env"
 before=$(sha256sum <"$root/var/lib/sensornet/attic/attic.csv")
 (
@@ -95,7 +96,30 @@ before=$(sha256sum <"$root/var/lib/sensornet/attic/attic.csv")
     echo '# new' >>next/usr/share/sensornet/peer.env
     dpkg-deb -b -Znone next next.deb
 ) >/dev/null
-chroot "$root" dpkg --force-depends --force-confold -i /new/next.deb >"$work/dpkg" 2>&1 || { cat "$work/dpkg"; exit 1; }
+
+# An option that the new release refuses. This stand-in for systemd only notes what it is asked.
+install -d "$root/run/systemd/system" "$root/etc/systemd/system/multi-user.target.wants"
+for program in systemctl deb-systemd-invoke; do
+    printf '#!/bin/sh\necho "$*" >>/new/asked\n' | install /dev/stdin "$root/usr/local/sbin/$program"
+done
+ln -s /usr/lib/systemd/system/sensornet-peer@.service "$root/etc/systemd/system/multi-user.target.wants/sensornet-peer@attic.service"
+echo PEER_KEEP_FOR=400 >"$root/etc/sensornet/attic.env"
+for attempt in 1 2; do
+    if chroot "$root" dpkg --force-depends --force-confold -i /new/next.deb >"$work/dpkg" 2>&1; then
+        check "attempt $attempt accepts an option that the peer refuses" false
+    fi
+    check "the line is not named: $(cat "$work/dpkg")" grep -qzP '/etc/sensornet/attic.env:\n  PEER_KEEP_FOR=400 ' "$work/dpkg"
+    check "the peer was restarted" test "$(grep -c restart "$root/new/asked")" = 0
+    check "the previous release is not the one that ran" test "$(stat -c %Y "$root/usr/share/sensornet/previous.jar")" = 1000000000
+done
+chroot "$root" env NOTIFY_SOCKET=/none PEER_KEEP_FOR=400 peer --peer-id attic >"$work/console" 2>&1 || true
+check "a reboot does not fall back on it: $(cat "$work/console")" grep -q 'the previous release runs instead' "$work/console"
+echo PEER_KEEP_FOR=400d >"$root/etc/sensornet/attic.env"
+chroot "$root" dpkg --force-depends --configure -a >"$work/dpkg" 2>&1 || { cat "$work/dpkg"; exit 1; }
+check "the peer was not restarted" grep -q try-restart "$root/new/asked"
+check "the previous release stays" test ! -e "$root/usr/share/sensornet/previous.jar"
+rm -r "$root/run/systemd/system" "$root/etc/sensornet/attic.env"
+
 check "the version is still the old one" grep -q 999 <(chroot "$root" dpkg-query -W sensornet)
 check "the upgrade changed the options" grep -qx PEER_SENSOR=iio "$root/etc/sensornet/peer.env"
 check "the upgrade enabled the timer again" test ! -L "$timer"

@@ -14,7 +14,7 @@ import java.util.Set;
  * Reads a file with options, {@code @FILE}: words as on the command line, with quotes around blanks and comments after #. Such a file
  * can name others. Remembers where each word stands, so that a message can say it.
  */
-final class ArgumentFile {
+public final class ArgumentFile {
 
     /** @param place file and line, such as {@code @lan.args:3} */
     record Word(String text, String place) {
@@ -66,7 +66,7 @@ final class ArgumentFile {
      * {@code --sensor="exec:./read.sh a"}. In quotes, a backslash counts only before a quote or another backslash, so that patterns
      * and Windows' paths stay as they are.
      */
-    private static List<String> words(String line, String place) throws UsageException {
+    public static List<String> words(String line, String place) throws UsageException {
         List<String> words = new ArrayList<>();
         StringBuilder word = null; // null between words
         char quote = 0;

@@ -34,7 +34,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     private static volatile boolean ownsProcess;
 
     /** Only for {@code main}, before the first logger is made. */
-    static void ownProcess() {
+    public static void ownProcess() {
         ownsProcess = true;
     }
 

@@ -57,7 +57,7 @@ public final class Subcommands {
                 + String.join(", ", names) + "; to run a peer, give no command");
     }
 
-    static boolean isName(String word) {
+    public static boolean isName(String word) {
         return ALL.stream().anyMatch(c -> c.spec().name().equals(word));
     }
 
@@ -69,15 +69,7 @@ public final class Subcommands {
     /** @param args the arguments after the subcommand's name */
     public static int execute(Subcommand command, List<String> args, PrintStream out, PrintStream err)
             throws UsageException, IOException {
-        CommandLine line = new CommandLine(specOf(command));
-        ParseResult result;
-        try {
-            result = line.parseArgs(args.toArray(String[]::new));
-        } catch (CommandLine.UnmatchedArgumentException e) {
-            throw new UsageException(RawOptions.unknown(e, List.of(), word -> false));
-        } catch (CommandLine.ParameterException e) {
-            throw new UsageException(e.getMessage().lines().findFirst().orElse("the arguments cannot be read"));
-        }
+        ParseResult result = parse(command, args);
         ParseResult last = result;
         while (last.hasSubcommand()) {
             last = last.subcommand();
@@ -87,6 +79,22 @@ public final class Subcommands {
             return Subcommand.OK;
         }
         return command.run(result, out, err);
+    }
+
+    /** Checks the arguments of the command with that name, without running it. */
+    public static void check(String name, List<String> args) throws UsageException, IOException {
+        Subcommand command = named(name);
+        command.check(parse(command, args));
+    }
+
+    private static ParseResult parse(Subcommand command, List<String> args) throws UsageException {
+        try {
+            return new CommandLine(specOf(command)).parseArgs(args.toArray(String[]::new));
+        } catch (CommandLine.UnmatchedArgumentException e) {
+            throw new UsageException(RawOptions.unknown(e, List.of(), word -> false));
+        } catch (CommandLine.ParameterException e) {
+            throw new UsageException(e.getMessage().lines().findFirst().orElse("the arguments cannot be read"));
+        }
     }
 
     private static CommandSpec specOf(Subcommand command) {
