@@ -3,10 +3,7 @@
 #   mvn -Pimage -Dmaven.test.skip package && docker load -i target/sensornet_0.16.0_image.tar
 #   docker compose -f scripts/compose.yaml up          then open http://localhost:8081/
 #
-# On several machines, each runs one peer in the network of its host, since broadcast does not leave a container's own:
-#
-#   docker run -d --restart unless-stopped --network host -v sensornet:/data -e PEER_BIND=eth0 -e PEER_SENSOR=none \
-#       sensornet:0.16.0 --peer-id attic
+# These peers need no key, because their readings are mock. For several machines, see "Container image" in docs/reference/platforms.md.
 x-peer: &peer
   image: sensornet:0.16.0
   restart: unless-stopped
