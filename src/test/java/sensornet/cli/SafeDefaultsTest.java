@@ -64,7 +64,8 @@ class SafeDefaultsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ntfy://box/t", "ntfy://u:p@localhost/t", "ntfy://u:p@127.0.0.1:81/t", "ntfy://u:p@[::1]/t", "http://u:p@box/t"})
+    @ValueSource(strings = {"ntfy://box/t", "ntfy://u:p@localhost/t", "ntfy://u:p@127.0.0.1:81/t", "ntfy://u:p@[::1]/t",
+        "http://u:p@box/t"})
     void loopbackAndWebhooksAndUrlsWithoutALoginStayUnencrypted(String url) throws UsageException, IOException {
         assertThat(destination(url)).startsWith("http://");
     }

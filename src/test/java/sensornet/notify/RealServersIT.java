@@ -19,15 +19,12 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,7 +46,6 @@ import sensornet.process.Await;
 class RealServersIT {
     private static final String TEXT = "Kühlraum 冷 is at -12.5 °C";
     private static final List<Notice> ONE = List.of(raised("f"));
-    private static final char[] STORE_PASSWORD = "changeit".toCharArray();
 
     @TempDir
     Path directory;
@@ -271,7 +267,7 @@ class RealServersIT {
 
     @Test
     void mailLogsInOverTlsOnlyWithATrustedServer() throws IOException, GeneralSecurityException, InterruptedException {
-        SSLContext trusting = certificate();
+        SSLContext trusting = new ServerCertificate(directory).write();
         SSLContext usual = SSLContext.getDefault();
         Files.writeString(directory.resolve("users"), "anna:p/w\n");
         for (String mode : List.of("starttls", "ssl")) {
@@ -321,7 +317,7 @@ class RealServersIT {
 
     @Test
     void mailPasswordUsesStartTlsAlthoughTheUrlDoesNotAskForIt() throws IOException, GeneralSecurityException, InterruptedException {
-        SSLContext trusting = certificate();
+        SSLContext trusting = new ServerCertificate(directory).write();
         SSLContext usual = SSLContext.getDefault();
         String smtp = freeAddress();
         mailpit(smtp, "--smtp-tls-cert", "cert.pem", "--smtp-tls-key", "key.pem", "--smtp-auth-accept-any", "--smtp-require-starttls");
@@ -335,28 +331,6 @@ class RealServersIT {
         } finally {
             SSLContext.setDefault(usual);
         }
-    }
-
-    /** Writes {@code cert.pem} and {@code key.pem} for 127.0.0.1, and returns what trusts them. */
-    private SSLContext certificate() throws IOException, GeneralSecurityException, InterruptedException {
-        File file = directory.resolve("store.p12").toFile();
-        assertEquals(0, new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair",
-                "-keyalg", "EC",
-                "-alias", "mail", "-dname", "CN=mail", "-ext", "san=ip:127.0.0.1", "-keystore", file.toString(), "-storepass", "changeit")
-                .start().waitFor());
-        KeyStore store = KeyStore.getInstance(file, STORE_PASSWORD);
-        pem("cert.pem", "CERTIFICATE", store.getCertificate("mail").getEncoded());
-        pem("key.pem", "PRIVATE KEY", store.getKey("mail", STORE_PASSWORD).getEncoded());
-        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(store);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
-        return context;
-    }
-
-    private void pem(String name, String type, byte[] bytes) throws IOException {
-        Files.writeString(directory.resolve(name),
-                "-----BEGIN " + type + "-----\n" + Base64.getMimeEncoder().encodeToString(bytes) + "\n-----END " + type + "-----\n");
     }
 
     /** Returns the address of its API. */

@@ -1,7 +1,6 @@
 package sensornet.cli.setup;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +32,6 @@ import sensornet.notify.channel.ChannelOption;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.source.SensorIds;
 import sensornet.store.DataDirectory;
-import sensornet.tls.GroupKey;
 
 /** The service's configuration: {@code peer.env}, {@code HOST.env} and secrets. Edits stay in memory until {@link #save}. */
 final class HostOptions {
@@ -42,13 +40,12 @@ final class HostOptions {
     private final Path directory;
     private final EnvFile savedPeerEnv;
     private EnvFile peerEnv;
-    /** The keys that {@link #save} will write, or empty if the key file is unchanged. */
-    private List<GroupKey> newKeys = List.of();
     /** The contents of {@code HOST.env}. This file overrides {@code peer.env}, so any variable it defines is edited here. */
     private EnvFile hostEnv = EnvFile.EMPTY;
     private EnvFile savedHostEnv = EnvFile.EMPTY;
     private String id = "";
     private final DeviceTokens tokens;
+    private final HostKey key = new HostKey(this);
     private final Map<Path, byte[]> previousContents = new LinkedHashMap<>();
 
     HostOptions(Path directory) throws IOException {
@@ -303,38 +300,8 @@ final class HostOptions {
         return tokens;
     }
 
-    boolean namesKeyFile() {
-        return has(Opt.KEY_FILE) && !declinesKey();
-    }
-
-    /** Returns whether the owner has chosen {@code --key-file none}. */
-    boolean declinesKey() {
-        return Opt.KEY_FILE.isNoKey(get(Opt.KEY_FILE, ""));
-    }
-
-    Path keyFile() {
-        return namesKeyFile() ? Path.of(get(Opt.KEY_FILE, "")) : defaultKeyFile();
-    }
-
-    Path defaultKeyFile() {
-        return directory.resolve("group.key");
-    }
-
-    List<GroupKey> keys() throws IOException {
-        if (declinesKey()) {
-            return List.of();
-        }
-        return !newKeys.isEmpty() || !Files.exists(keyFile()) ? newKeys : GroupKey.read(keyFile());
-    }
-
-    void useKeys(List<GroupKey> keys) throws IOException {
-        if (!Files.exists(keyFile())) {
-            set(Opt.KEY_FILE, defaultKeyFile().toString());
-        }
-        set(Opt.KEY_FILE, keyFile().toString());
-        if (!JoinLine.keyFile(keys).equals(JoinLine.keyFile(keys()))) {
-            newKeys = keys;
-        }
+    HostKey key() {
+        return key;
     }
 
     /**
@@ -345,7 +312,7 @@ final class HostOptions {
     PeerConfig check() throws IOException {
         Map<String, String> variables = variables();
         variables.computeIfPresent(Opt.SENSOR_OPTION.variable(), (name, text) -> tokens.withoutUnwritten(text));
-        if (!newKeys.isEmpty()) {
+        if (key.isUnwritten()) {
             variables.put(Opt.KEY_FILE.variable(), Opt.NO_KEY); // The key file is not written yet.
             variables.remove(Opt.HTTP_TOKEN_FILE.variable()); // Without the key, this option may be rejected.
         }
@@ -372,15 +339,10 @@ final class HostOptions {
         }
     }
 
-    /** Writes all changes and returns the files written. A replaced key file is kept, with its fingerprint as a suffix. */
+    /** Writes all changes and returns the files written. */
     Set<Path> save() throws IOException {
         Map<Path, byte[]> files = tokens.unwritten();
-        if (!newKeys.isEmpty()) {
-            if (Files.exists(keyFile())) {
-                files.put(Path.of(keyFile() + "." + GroupKey.read(keyFile()).get(0).fingerprint()), Files.readAllBytes(keyFile()));
-            }
-            files.put(keyFile(), JoinLine.keyFile(newKeys).getBytes(StandardCharsets.US_ASCII));
-        }
+        files.putAll(key.unwritten());
         if (paths().contains(hostEnvPath()) && !hostEnvPath().equals(path())) {
             stage(files, hostEnvPath(), savedHostEnv, hostEnv);
         }

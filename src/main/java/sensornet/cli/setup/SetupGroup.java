@@ -52,21 +52,21 @@ final class SetupGroup {
      * @param hasRecorded whether the host has run with these options
      */
     void keepOrCreate(boolean hasRecorded) throws IOException {
-        if (options.has(Opt.TLS_KEYSTORE) || options.declinesKey() || (hasRecorded && !options.has(Opt.KEY_FILE))) {
+        if (options.has(Opt.TLS_KEYSTORE) || options.key().isDeclined() || (hasRecorded && !options.has(Opt.KEY_FILE))) {
             return;
         }
-        if (!Files.exists(options.keyFile()) && Files.exists(options.defaultKeyFile())) {
-            options.set(Opt.KEY_FILE, options.defaultKeyFile().toString());
+        if (!Files.exists(options.key().file()) && Files.exists(options.key().defaultFile())) {
+            options.set(Opt.KEY_FILE, options.key().defaultFile().toString());
         }
-        List<GroupKey> keys = options.keys();
+        List<GroupKey> keys = options.key().keys();
         if (keys.isEmpty() && hasRecorded) {
-            throw new IOException(options.keyFile() + " is missing, and a new key would cut this host off from its group: use --join, or"
-                    + " if this is the only host, run 'peer key --output " + options.keyFile() + "'");
+            throw new IOException(options.key().file() + " is missing, and a new key would cut this host off from its group: use --join, or"
+                    + " if this is the only host, run 'peer key --output " + options.key().file() + "'");
         }
         if (keys.isEmpty() && !options.has(Opt.GROUP)) {
             options.set(Opt.GROUP, "sensors-" + randomWord(4)); // The suffix avoids a name clash with a neighbouring lab.
         }
-        options.useKeys(keys.isEmpty() ? List.of(GroupKey.random()) : keys);
+        options.key().use(keys.isEmpty() ? List.of(GroupKey.random()) : keys);
     }
 
     void join(JoinLine line) throws IOException {
@@ -74,16 +74,16 @@ final class SetupGroup {
             throw new IllegalArgumentException("this host uses a keystore, but that group uses a key: remove PEER_TLS_* from "
                     + options.path());
         }
-        List<String> own = options.keys().stream().map(GroupKey::fingerprint).toList();
+        List<String> own = options.key().keys().stream().map(GroupKey::fingerprint).toList();
         boolean isRenewed = values(line, Opt.GROUP).equals(options.all(Opt.GROUP))
                 && Stream.of(line.options().getOrDefault(FORMER_KEYS, "").split(",")).anyMatch(own::contains);
         if (!own.isEmpty() && !isRenewed && line.keys().stream().noneMatch(key -> own.contains(key.fingerprint()))
                 && !prompter.agrees("This host has the key of another group. Leave that group,"
                         + " and merge its history into the new group?", false)) {
-            throw new IllegalArgumentException(options.keyFile() + " is the key of another group, and was not replaced:"
+            throw new IllegalArgumentException(options.key().file() + " is the key of another group, and was not replaced:"
                     + " to leave that group, run setup --join without --yes, and confirm");
         }
-        options.useKeys(line.keys());
+        options.key().use(line.keys());
         for (Opt opt : SHARED) {
             if (MUST_MATCH.contains(opt) || line.options().containsKey(opt.variable())) {
                 options.set(opt, values(line, opt));
@@ -149,15 +149,15 @@ final class SetupGroup {
 
     /** Returns the fingerprints of replaced keys, taken from the names of the backups that setup keeps beside the key file. */
     private List<String> formerKeys() throws IOException {
-        String prefix = options.keyFile().getFileName() + ".";
-        try (Stream<Path> files = Files.list(options.keyFile().toAbsolutePath().resolveSibling(""))) {
+        String prefix = options.key().file().getFileName() + ".";
+        try (Stream<Path> files = Files.list(options.key().file().toAbsolutePath().resolveSibling(""))) {
             return files.map(each -> String.valueOf(each.getFileName())).filter(name -> name.startsWith(prefix))
                     .map(name -> name.substring(prefix.length())).filter(end -> end.matches("\\w{8}")).sorted().toList();
         }
     }
 
     void showJoinLine() throws IOException {
-        if (!options.namesKeyFile()) {
+        if (!options.key().isNamed()) {
             prompter.say("\nThis group has no key, so there is no join line for other hosts: see reference/security.md.");
             return;
         }
@@ -184,6 +184,6 @@ final class SetupGroup {
         shared.put(SourceIds.HOSTS_WITH_SEVERAL, SourceIds.hostsWithSeveral(options));
         shared.put(Opt.SEED.variable(), String.join(",", options.all(Opt.SEED)));
         shared.put(Opt.NOTIFY.variable(), urls(options.all(Opt.NOTIFY)).stream().map(url -> url + "\n").collect(Collectors.joining()));
-        return new JoinLine(options.peerId(), options.keys(), shared);
+        return new JoinLine(options.peerId(), options.key().keys(), shared);
     }
 }

@@ -271,9 +271,9 @@ final class SetupLosses {
         if (otherMembers.isEmpty()) {
             return;
         }
-        List<String> own = before.keys().stream().map(GroupKey::fingerprint).toList();
-        boolean involvesKey = before.namesKeyFile() || after.namesKeyFile();
-        boolean hasOtherKey = involvesKey && after.keys().stream().noneMatch(key -> own.contains(key.fingerprint()));
+        List<String> own = before.key().keys().stream().map(GroupKey::fingerprint).toList();
+        boolean involvesKey = before.key().isNamed() || after.key().isNamed();
+        boolean hasOtherKey = involvesKey && after.key().keys().stream().noneMatch(key -> own.contains(key.fingerprint()));
         List<String> causes = Stream.concat(SetupGroup.MUST_MATCH.stream().filter(this::changes).map(opt -> opt.flag),
                 hasOtherKey ? Stream.of("key") : Stream.empty()).toList();
         List<String> refused = Stream.of(Opt.PRIORITY, Opt.QUORUM, Opt.KEEP_FOR).filter(this::changes).map(opt -> opt.flag).toList();
@@ -284,7 +284,7 @@ final class SetupLosses {
         } else if (!causes.isEmpty()) {
             losses.add("With a different " + String.join(" and ", causes) + ", this host and " + String.join(", ", otherMembers)
                     + " will record separately and report each other as missing, until you "
-                    + (after.declinesKey() ? "make the same change" : "paste the new join line") + " on the other hosts.");
+                    + (after.key().isDeclined() ? "make the same change" : "paste the new join line") + " on the other hosts.");
         }
         if (changes(Opt.BIND) && Interfaces.isThisMachineOnly(next.network().bind())) {
             losses.add("With --bind " + next.network().bind() + ", this host no longer reaches " + String.join(", ", otherMembers) + ".");

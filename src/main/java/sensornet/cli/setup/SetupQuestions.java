@@ -264,7 +264,7 @@ final class SetupQuestions {
      * knows a topic can read and acknowledge alarms.
      */
     private void revokeAccess() throws IOException {
-        if (!options.namesKeyFile()) {
+        if (!options.key().isNamed()) {
             throw new IllegalArgumentException("this group has no key that setup could change: see reference/security.md");
         }
         people.sayWhoStays();
@@ -283,7 +283,7 @@ final class SetupQuestions {
             channels.add(renewed);
         }
         options.set(Opt.NOTIFY, channels);
-        options.useKeys(List.of(GroupKey.random()));
+        options.key().use(List.of(GroupKey.random()));
         hasNewKey = true;
         prompter.say("With the new key, all links to the dashboard stop working. Passwords of mail and chat channels do not change."
                 + "\nThe device token does not change either.");

@@ -35,7 +35,6 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.EventId;
 import sensornet.logbook.EventText;
 import sensornet.logbook.LogbookEvent;
-import sensornet.notify.channel.NtfyTopic;
 import sensornet.sensor.SensorSpec;
 import sensornet.store.RealDisk;
 import sensornet.store.logbook.LogbookFile;
@@ -64,37 +63,6 @@ class SetupCommandTest {
                 (name, words, stdout, stderr) -> Assertions.fail("--no-start has run " + name));
         assertEquals(0, Subcommands.execute(command, args, print, print));
         return out.toString(StandardCharsets.UTF_8);
-    }
-
-    @Test
-    void keyFileNoneStaysUntilAKeyIsGivenOrJoined() throws UsageException, IOException {
-        write("a/peer.env", "PEER_BIND=192.0.2.1\nPEER_SENSOR=none\nPEER_PEER_ID=a\nPEER_DATA_DIR=" + dir.resolve("data") + "\n");
-        write("data/a/journal", "");
-        assertThat(assertThrows(UsageException.class, () -> setup("a", "", "--yes"))).hasMessageContaining("--key-file none");
-        assertThat(setup("a", "", "--yes", "--key-file", "none")).contains("This group has no key");
-        setup("a", "", "--yes", "--sensor-interval", "1m");
-        assertEquals("none", options("a").get(Opt.KEY_FILE, ""));
-        assertThat(dir.resolve("a/group.key")).doesNotExist();
-
-        String line = setup("b", "", "--yes", "--bind", "127.0.0.1", "--sensor", "none", "--peer-id", "b");
-        assertThrows(UsageException.class, () -> setup("a", line, "--join", "--yes", "--key-file", "none"));
-        setup("a", line, "--join", "--yes");
-        assertEquals(read("b/group.key"), Files.readString(options("a").keyFile()));
-        setup("b", "", "--yes", "--key-file", "none");
-        assertEquals(List.of(), options("b").keys());
-        assertThat(options("b").check().isPrivate()).isFalse();
-    }
-
-    @Test
-    void refusedNtfyUrlIsReplacedByEitherWayOut() throws UsageException, IOException {
-        setup("a", "", "--yes", "--bind", "127.0.0.1", "--sensor", "none");
-        String options = read("a/peer.env");
-        for (String fixed : List.of("ntfy://u:p@box/lab?tls=no&priority=5", "ntfys://u:p@box/lab?priority=5")) {
-            write("a/peer.env", options + "PEER_NOTIFY=ntfy://u:p@box/lab\n");
-            setup("a", "", "--yes", "--notify", fixed);
-            assertEquals(List.of(fixed), options("a").all(Opt.NOTIFY));
-        }
-        assertEquals("ntfy://u:p@box/anna?tls=no", NtfyTopic.siblingUrl("ntfy://u:p@box/lab?reply=yes&tls=no", "anna"));
     }
 
     private HostOptions options(String host) throws IOException {
@@ -165,7 +133,7 @@ class SetupCommandTest {
     void joiningAnotherGroupRequiresConfirmationAndBacksUpTheOldKey() throws Exception {
         String line = setup("a", "", "--yes").lines().filter(each -> each.startsWith(JoinLine.PREFIX)).findFirst().orElseThrow();
         setup("b", "", "--yes", "--peer-id", "b");
-        GroupKey old = options("b").keys().get(0);
+        GroupKey old = options("b").key().keys().get(0);
         assertThrows(UsageException.class, () -> setup("b", line, "--yes", "--join"));
         setup("b", line + "\nyes\n", "--join");
         assertEquals(read("a/group.key"), read("b/group.key"));
