@@ -120,6 +120,29 @@ class MissedSensorTest {
     }
 
     @Test
+    void standbyStopsPollingForAnotherSourceThatOftenMissesAReading() {
+        for (int i = 0; i < 1_000; i++) {
+            run(1);
+            if (i % 10 != 9) {
+                commit("a", "foreign");
+            }
+        }
+        assertThat(b.polls).hasSizeLessThan(4);
+    }
+
+    @Test
+    void strayIdCausesAFewPollsButASensorThatWasSeenTwiceIsPolledForGood() {
+        UnsharedSensors unshared = new UnsharedSensors();
+        for (String id : List.of("garbled", "own", "own")) {
+            assertThat(unshared.needPolling()).isFalse();
+            unshared.polled(Set.of(id));
+            assertThat(unshared.needPolling()).isTrue();
+            IntStream.range(0, 3).forEach(poll -> unshared.polled(Set.of()));
+        }
+        assertThat(unshared.needPolling()).isTrue();
+    }
+
+    @Test
     void attemptsForARemovedProbeBackOffAndDoubleNoRow() {
         run(5);
         Stream.of(a, b).forEach(host -> host.probes.remove("two"));

@@ -3,6 +3,7 @@ package sensornet.shared.threads;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import sensornet.sensor.source.PayloadBuffer;
 import sensornet.sensor.source.PolledSource;
 import sensornet.sensor.source.Reading;
@@ -11,6 +12,7 @@ import sensornet.sensor.source.SensorSource;
 import sensornet.sensor.source.SourceSetup;
 import sensornet.shared.PollTurn;
 import sensornet.shared.SeenRow;
+import sensornet.shared.UnsharedSensors;
 
 /** Polls a shared source at the times that {@link PollTurn} chooses. */
 final class SharedPoller implements SensorSource {
@@ -36,16 +38,16 @@ final class SharedPoller implements SensorSource {
     public void run(ReadingSink sink) throws InterruptedException, IOException {
         PayloadBuffer out = new PayloadBuffer();
         List<String> sensors = isShared(setup.sensor()) ? List.of(setup.sensor()) : List.of();
-        boolean hasUnshared = false;
+        UnsharedSensors unshared = new UnsharedSensors();
         awaitGroup();
         while (true) {
-            long began = awaitTurn(hasUnshared);
+            long began = awaitTurn(unshared.needPolling());
             List<Reading> readings = poll.read(setup.clock().instant());
             List<PollTurn.Polled> shared = readings.stream().filter(reading -> isShared(reading.sensor()))
                     .map(reading -> new PollTurn.Polled(reading.sensor(), reading.timestamp())).toList();
             if (!readings.isEmpty()) {
                 hasAnswered = true;
-                hasUnshared |= shared.size() < readings.size(); // A missing unshared sensor may return, and no other host records it.
+                unshared.polled(readings.stream().map(Reading::sensor).filter(id -> !isShared(id)).collect(Collectors.toSet()));
                 sensors = shared.stream().map(PollTurn.Polled::sensor).distinct().toList();
             }
             boolean isNeeded = finish(readings.isEmpty(), shared, began);
