@@ -1,6 +1,7 @@
 package sensornet.sensor.source;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -8,6 +9,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import sensornet.payload.Times;
 
@@ -18,6 +20,7 @@ import sensornet.payload.Times;
 public final class Timestamps {
     private static final String EXAMPLE = "such as 2024-05-01T12:00:00Z";
     private static final DateTimeFormatter SECONDS = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss", Locale.ROOT);
+    private static final Duration LIVE = Duration.ofMinutes(10);
     private static final Pattern EPOCH = Pattern.compile("\\d{9,10}(\\.\\d{1,9})?|\\d{13}(\\.\\d{1,6})?|\\d{16}|\\d{19}");
 
     private Timestamps() {
@@ -40,10 +43,11 @@ public final class Timestamps {
      * The same time in UTC.
      *
      * @param local the zone of times that do not say theirs, or null if there is none. In the hour that comes twice when
-     *        summer time ends, it is summer time
+     *        summer time ends, it is summer time, unless winter time lies within ten minutes of the arrival
+     * @param arrival supplies the time of arrival as text
      * @throws IllegalArgumentException with one line if the text is not a complete time
      */
-    public static String normalise(String text, ZoneId local) {
+    public static String normalise(String text, ZoneId local, Supplier<String> arrival) {
         byte[] given = text.getBytes(StandardCharsets.UTF_8);
         if (isUtc(given, 0, given.length)) {
             return text; // as most are
@@ -62,7 +66,7 @@ public final class Timestamps {
                     + " has no time zone: end it with Z or an offset such as +02:00, or say which it is with --sensor-option time-zone=Europe/Berlin");
         }
         LocalDateTime time = LocalDateTime.of(Times.two(b, 0) * 100 + Times.two(b, 2), Times.two(b, 5), Times.two(b, 8), Times.two(b, 11), Times.two(b, 14));
-        int offset = zone == b.length ? offsetMinutes(time, local, text) : offsetMinutes(b, zone);
+        int offset = zone == b.length ? offsetMinutes(time, local, text, arrival) : offsetMinutes(b, zone);
         if (offset == Integer.MIN_VALUE) {
             throw new IllegalArgumentException("timestamp " + Texts.shown(text)
                     + " ends in no time zone: end it with Z or an offset such as +02:00");
@@ -99,13 +103,15 @@ public final class Timestamps {
         return LocalDateTime.ofEpochSecond(Long.parseLong(seconds), 0, ZoneOffset.UTC).format(SECONDS) + fraction + "Z";
     }
 
-    private static int offsetMinutes(LocalDateTime time, ZoneId local, String text) {
+    private static int offsetMinutes(LocalDateTime time, ZoneId local, String text, Supplier<String> arrival) {
         List<ZoneOffset> offsets = local.getRules().getValidOffsets(time);
         if (offsets.isEmpty()) {
             throw new IllegalArgumentException("timestamp " + Texts.shown(text) + " does not exist in " + local
                     + ", where summer time begins then: a clock that is never changed has an offset such as +01:00");
         }
-        return offsets.get(0).getTotalSeconds() / 60;
+        boolean isLiveInWinter = offsets.size() > 1
+                && Duration.between(time.toInstant(offsets.getLast()), Instant.parse(arrival.get())).abs().compareTo(LIVE) <= 0;
+        return (isLiveInWinter ? offsets.getLast() : offsets.getFirst()).getTotalSeconds() / 60;
     }
 
     /**

@@ -473,7 +473,7 @@ final class NamedFields {
      * @param times all times of the line
      * @throws IllegalArgumentException with one line
      */
-    private static String time(NamedField field, List<NamedField> times, ZoneId zone) {
+    private String time(NamedField field, List<NamedField> times, ZoneId zone) {
         String text = field.text();
         for (NamedField each : times) {
             if (each.meaning().name().equals("date") && TIME_OF_DAY.matcher(text).lookingAt()) {
@@ -481,7 +481,8 @@ final class NamedFields {
             }
         }
         Matcher said = ZONE.matcher(field.field().name());
-        return Timestamps.normalise(text, said.find() ? ZoneOffset.of(said.group(1)) : field.meaning().name().endsWith("utc") ? ZoneOffset.UTC : zone);
+        return Timestamps.normalise(text, said.find() ? ZoneOffset.of(said.group(1)) : field.meaning().name().endsWith("utc") ? ZoneOffset.UTC : zone,
+                now);
     }
 
     private String liveTime(String id, List<NamedField> times) {

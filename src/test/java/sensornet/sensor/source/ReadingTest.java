@@ -60,36 +60,36 @@ class ReadingTest {
     void aTimeInUtcKeepsItsText() {
         for (String time : List.of(NOON, "0000-01-01T00:00:00Z", "9999-12-31T23:59:59.999999999Z", "2024-02-29T00:00Z",
                 "2024-05-01T12:00:00.1Z", "2000-02-29T00:00:00Z")) {
-            assertEquals(time, Timestamps.normalise(time, null));
+            assertEquals(time, normalise(time, null));
         }
     }
 
     @Test
     void anOffsetIsMovedToUtcAndKeepsItsSeconds() {
-        assertEquals("2024-05-01T10:00:00.500Z", Timestamps.normalise("2024-05-01T12:00:00.500+02:00", null));
-        assertEquals("2024-05-02T04:30:07Z", Timestamps.normalise("2024-05-01T23:00:07-0530", null));
-        assertEquals("2023-12-31T23:00Z", Timestamps.normalise("2024-01-01T00:00+01", null));
-        assertEquals("2024-02-29T23:59:00Z", Timestamps.normalise("2024-03-01T00:00:00+00:01", null));
-        assertEquals(NOON, Timestamps.normalise("2024-05-01T12:00:00-00:00", null));
-        assertEquals(NOON, Timestamps.normalise("2024-05-01t12:00:00z", null));
-        assertEquals("2024-05-01T12:00:00.25Z", Timestamps.normalise("2024-05-01 12:00:00,25 GMT", null));
-        assertEquals("2024-05-01T10:00:00.250000Z", Timestamps.normalise("2024-05-01T12:00:00.250000Z+0200", null), "as mosquitto_sub 2.0 prints it");
-        assertEquals("2024-05-01T12:00:00.000250Z", Timestamps.normalise("1714564800000250", null));
+        assertEquals("2024-05-01T10:00:00.500Z", normalise("2024-05-01T12:00:00.500+02:00", null));
+        assertEquals("2024-05-02T04:30:07Z", normalise("2024-05-01T23:00:07-0530", null));
+        assertEquals("2023-12-31T23:00Z", normalise("2024-01-01T00:00+01", null));
+        assertEquals("2024-02-29T23:59:00Z", normalise("2024-03-01T00:00:00+00:01", null));
+        assertEquals(NOON, normalise("2024-05-01T12:00:00-00:00", null));
+        assertEquals(NOON, normalise("2024-05-01t12:00:00z", null));
+        assertEquals("2024-05-01T12:00:00.25Z", normalise("2024-05-01 12:00:00,25 GMT", null));
+        assertEquals("2024-05-01T10:00:00.250000Z", normalise("2024-05-01T12:00:00.250000Z+0200", null), "as mosquitto_sub 2.0 prints it");
+        assertEquals("2024-05-01T12:00:00.000250Z", normalise("1714564800000250", null));
         for (String noon : List.of("Wed, 01 May 2024 12:00:00 GMT", "Wed, 1 May 2024 14:00:00 +0200", "Wed May  1 12:00:00 UTC 2024", "2024/5/1 12:00:00Z", "01.05.2024 12:00:00Z",
                 "20240501T120000Z", "2024-05-01 14:00:00 +0200 CEST", "2024-05-01T14:00:00+02:00[Europe/Berlin]", "2024-05-01  12:00:00 +0000 UTC")) {
-            assertEquals(NOON, Timestamps.normalise(noon, null), noon);
+            assertEquals(NOON, normalise(noon, null), noon);
         }
-        assertEquals("2024-05-01T12:00:00.000000250Z", Timestamps.normalise("1714564800000000250", null));
+        assertEquals("2024-05-01T12:00:00.000000250Z", normalise("1714564800000000250", null));
     }
 
     @Test
     void aTimeWithoutAZoneIsInTheOneThatTheUserNames() {
         ZoneId berlin = ZoneId.of("Europe/Berlin");
-        assertEquals("2024-01-04T10:05:31.25Z", Timestamps.normalise("2024-01-04 11:05:31,25", berlin));
-        assertEquals("2024-07-04T09:05Z", Timestamps.normalise("04.07.2024 11:05", berlin));
-        assertEquals("2024-07-04T11:05Z", Timestamps.normalise("2024-07-04T11:05Z", berlin), "it says its zone");
-        assertEquals("2024-10-27T00:30Z", Timestamps.normalise("2024-10-27 02:30", berlin), "summer time");
-        assertTrue(assertThrows(IllegalArgumentException.class, () -> Timestamps.normalise("2024-03-31 02:30", berlin)).getMessage().contains("does not exist in Europe/Berlin"));
+        assertEquals("2024-01-04T10:05:31.25Z", normalise("2024-01-04 11:05:31,25", berlin));
+        assertEquals("2024-07-04T09:05Z", normalise("04.07.2024 11:05", berlin));
+        assertEquals("2024-07-04T11:05Z", normalise("2024-07-04T11:05Z", berlin), "it says its zone");
+        assertEquals("2024-10-27T00:30Z", normalise("2024-10-27 02:30", berlin), "summer time");
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> normalise("2024-03-31 02:30", berlin)).getMessage().contains("does not exist in Europe/Berlin"));
     }
 
     @Test
@@ -101,9 +101,9 @@ class ReadingTest {
                 "2024-05-01T12:00:00+2", "2024-05-01T12:00:00+25:00", "2024-05-01T12:00:00+02:60", "2024-05-01T12:00:00ZZ",
                 "2024-05-01T12:00:00[UTC]", "+2024-05-01T12:00:00Z", "12024-05-01T12:00:00Z", "0000-01-01T00:00:00+01:00",
                 "9999-12-31T23:59:59-01:00", "2024-05-01T12:00:00+02:0", "2024-05-01T12:00:")) {
-            assertThrows(IllegalArgumentException.class, () -> Timestamps.normalise(time, null), time);
+            assertThrows(IllegalArgumentException.class, () -> normalise(time, null), time);
         }
-        assertTrue(assertThrows(IllegalArgumentException.class, () -> Timestamps.normalise("2024-05-01T12:00:00", null))
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> normalise("2024-05-01T12:00:00", null))
                 .getMessage().contains("has no time zone"));
     }
 
@@ -115,5 +115,20 @@ class ReadingTest {
 
     private static String refusal(String id, String time, String t, String h, String p) {
         return assertThrows(IllegalArgumentException.class, () -> new Reading(id, time, t, h, p)).getMessage();
+    }
+
+    @Test
+    void repeatedHourIsWinterTimeOnlyWithinTenMinutesOfTheArrival() {
+        ZoneId berlin = ZoneId.of("Europe/Berlin");
+        for (String arrival : List.of("01:20", "01:30", "01:40")) {
+            assertEquals("2024-10-27T01:30Z", Timestamps.normalise("2024-10-27 02:30", berlin, () -> "2024-10-27T" + arrival + ":00.000Z"));
+        }
+        for (String arrival : List.of("00:30", "01:19", "01:41", "09:00")) {
+            assertEquals("2024-10-27T00:30Z", Timestamps.normalise("2024-10-27 02:30", berlin, () -> "2024-10-27T" + arrival + ":00.000Z"));
+        }
+    }
+
+    private static String normalise(String text, ZoneId local) {
+        return Timestamps.normalise(text, local, () -> NOON);
     }
 }
