@@ -1,5 +1,7 @@
 package sensornet.alarm;
 
+import sensornet.feed.SensorClock;
+
 /**
  * A probe's ongoing excursion under one rule.
  *
@@ -13,6 +15,15 @@ record Breach(WatchedSeries series, Judge judge, Excursion excursion, boolean is
     /** Returns the excursion's most recent bad value. */
     double value() {
         return excursion.last().value();
+    }
+
+    /**
+     * Returns the steady time at which the excursion began. Rows from before this host's startup were dated by its wall clock, which may
+     * have been set forward since, as on a host without a clock battery.
+     */
+    long began(Now now) {
+        long setForwardMs = series.owner.arrivals.hasOnlyStoredRows() ? now.toWall(series.newest().heard()) - series.measuredAt() : 0;
+        return excursion.since() - (setForwardMs > SensorClock.PUNCTUAL_MS ? setForwardMs : 0);
     }
 
     /** Builds the alarm for this breach. {@code since} is the steady time at which the problem began. */

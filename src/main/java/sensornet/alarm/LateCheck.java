@@ -87,6 +87,11 @@ final class LateCheck {
             result.coldDefrosts(source).findAny().ifPresent(defrost -> findDuringDefrost(series, terms, defrost.snooze().at(now)));
             return Math.min(snoozed, now.steady() + Spans.MINUTE);
         }
+        long uploadDue = series.misdatedUpload().map(upload -> replayUpload(series, terms, upload)).orElse(Now.NEVER);
+        if (uploadDue != Now.NEVER) {
+            return Math.min(uploadDue, now.steady() + Spans.MINUTE);
+        }
+        series.resolveMisdatedUpload();
         Pass pass = new Pass(series, terms);
         boolean reachedNewest = pass.from <= pass.to && watched.reader.replay(series, pass.from - pass.marginMs, pass);
         long next = Now.NEVER;
@@ -99,7 +104,7 @@ final class LateCheck {
             } else if (next == Now.NEVER) {
                 // An edited or removed rule waits until the rules before it have nothing left to report, so that no excursion is reported
                 // twice.
-                pass.finish(trial);
+                pass.finish(trial, trial.term().to());
                 next = report(series, trial.term(), trial.ended());
             }
         }
@@ -110,6 +115,26 @@ final class LateCheck {
         // spans: replaying such a fast sensor would never finish.
         series.spans.resolveBefore(!reachedNewest && pass.reached > pass.from + 10 * Spans.MINUTE ? pass.reached : Now.NEVER);
         return now.steady() + Sample.SETTLE_MS;
+    }
+
+    /** Reports the upload's excursions under the current rules, and returns the time of the next check, as {@link #report} does. */
+    private long replayUpload(WatchedSeries series, List<Term> terms, MisdatedUpload upload) {
+        List<Term> current = terms.stream().filter(term -> term.to() == Now.NEVER).toList();
+        if (current.isEmpty()) {
+            return Now.NEVER;
+        }
+        Pass pass = new Pass(series, current, upload.from(), upload.latest().time());
+        watched.reader.replay(series, upload, pass);
+        // A later reading from a corrected clock ends an excursion that lasted to the upload's end, unless that reading continues it.
+        boolean isSuperseded = series.newest().sequence() != upload.latest().sequence();
+        long next = Now.NEVER;
+        for (Trial trial : pass.trials) {
+            if (isSuperseded && !trial.term().rule().isBad(series.newest().value())) {
+                pass.finish(trial, upload.endedAt());
+            }
+            next = Math.min(next, report(series, trial.term(), trial.ended()));
+        }
+        return next;
     }
 
     /**
@@ -147,6 +172,10 @@ final class LateCheck {
         return terms;
     }
 
+    private long monitoredFrom(WatchedSeries series, List<Term> terms) {
+        return Math.max(series.owner.watchedAfter(now), terms.stream().mapToLong(Term::from).min().orElseThrow());
+    }
+
     private record Trial(Term term, Judge judge, List<Excursion> ended) {
     }
 
@@ -162,11 +191,14 @@ final class LateCheck {
         private int count;
 
         Pass(WatchedSeries series, List<Term> terms) {
+            this(series, terms, Math.max(series.spans.from(), series.toSensorTime(monitoredFrom(series, terms))), series.spans.to());
+        }
+
+        Pass(WatchedSeries series, List<Term> terms, long from, long to) {
             trials = terms.stream().map(term -> new Trial(term, new Judge(term.rule(), now), new ArrayList<>())).toList();
             watchedAfter = series.owner.watchedAfter(now);
-            long ruledFrom = terms.stream().mapToLong(Term::from).min().orElseThrow();
-            from = Math.max(series.spans.from(), series.toSensorTime(Math.max(watchedAfter, ruledFrom)));
-            to = series.spans.to();
+            this.from = from;
+            this.to = to;
             validForMs = series.validForMs(now);
             marginMs = terms.stream().mapToLong(term -> Judge.memoryMs(term.rule())).max().orElseThrow() + series.silence().millis();
         }
@@ -181,10 +213,10 @@ final class LateCheck {
                     && (reached <= to + marginMs || running.stream().anyMatch(trial -> trial.judge().current() != null));
         }
 
-        /** Ends the excursion that was in progress when the trial's rule was edited or removed. */
-        void finish(Trial former) {
-            Excursion last = former.judge().current();
-            collect(former, last == null ? null : last.endingAt(Math.min(former.term().to(), last.last().heard() + validForMs)));
+        /** Ends the excursion that was in progress at the steady time {@code end}, as when the trial's rule was edited or removed. */
+        void finish(Trial trial, long end) {
+            Excursion last = trial.judge().current();
+            collect(trial, last == null ? null : last.endingAt(Math.min(end, last.last().heard() + validForMs)));
         }
 
         private void collect(Trial trial, Excursion over) {

@@ -23,14 +23,25 @@ final class ReportedExcursions {
     /**
      * The period that one alarm has reported, on the sensor's clock.
      *
-     * @param worst the worst reported value, or NaN if the alarm is still open and will report worse values itself
+     * @param worst the worst reported value
+     * @param isOpen whether the alarm is still open, and so will report worse values itself
      */
-    private record Covered(String rule, long from, long to, double worst) {
-        /** Returns whether this alarm covers the excursion: they overlap, and late rows do not make it much worse or longer. */
+    private record Covered(String rule, long from, long to, double worst, boolean isOpen) {
+        /**
+         * Returns whether this alarm covers the excursion: they overlap, they concern the same limit, and late rows do not make the
+         * excursion much worse or longer.
+         */
         boolean covers(Rule by, Excursion excursion) {
-            boolean wentOn = !Double.isNaN(worst) && excursion.isIntermittent() && excursion.last().time() - to >= by.forMs();
-            return from <= excursion.last().time() && excursion.first().time() <= to && !wentOn
-                    && !by.isWorseBy(1, excursion.worst(), worst);
+            boolean overlaps = from <= excursion.last().time() && excursion.first().time() <= to;
+            boolean wentOn = excursion.isIntermittent() && excursion.last().time() - to >= by.forMs();
+            boolean hasGrown = !isOpen && (wentOn || by.isWorseBy(1, excursion.worst(), worst));
+            return overlaps && !hasGrown && !isBeyondTheOtherLimit(by, excursion);
+        }
+
+        /** The excursion that raised the alarm never is, even if the alarm's worst value came later, from the other limit. */
+        private boolean isBeyondTheOtherLimit(Rule by, Excursion excursion) {
+            return excursion.first().time() > from && by.condition() instanceof Condition.Limits limits && limits.isBad(worst)
+                    && (worst > limits.high()) != (excursion.worst() > limits.high());
         }
     }
 
@@ -159,7 +170,7 @@ final class ReportedExcursions {
         boolean isOpen = alarm.kind().equals(AlarmBook.RAISED);
         AlarmKey key = key(alarm.source());
         covered.computeIfAbsent(key, t -> new ArrayDeque<>()).add(new Covered(alarm.source().rule(), alarm.from(),
-                isOpen ? Now.NEVER : alarm.to(), isOpen ? Double.NaN : alarm.worst()));
+                isOpen ? Now.NEVER : alarm.to(), alarm.worst(), isOpen));
         order.add(key);
         if (order.size() > MAX_EVENTS) {
             covered.computeIfPresent(order.remove(), (oldest, spans) -> {

@@ -48,6 +48,7 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         List<String> ids = rule.isAboutHosts() ? hosts(rule.subject()) : subjects.of(rule, now);
         String bearer = subjects.bearer(rule, ids);
         checkChannels(rule);
+        checkHours(rule);
         return new AlarmDesk.Accepted(edits(old, rule, bearer),
                 words + matches(rule, ids, scale) + advice.hours(rule, all) + advice.general(rule));
     }
@@ -116,6 +117,13 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
                     + RuleParser.parse(rule.text(), TemperatureScale.C).text() + "'");
         }
         return fahrenheit;
+    }
+
+    private void checkHours(Rule rule) throws RuleException {
+        if (rule.due(now.steady(), rule.forMs(), now) == Now.NEVER) {
+            throw new RuleException("the rule '" + rule.text() + "' could never raise an alarm, because its delay (\"for\") does not fit"
+                    + " into its hours (\"during\"): shorten the delay, or extend the hours");
+        }
     }
 
     private void checkChannels(Rule rule) throws RuleException {

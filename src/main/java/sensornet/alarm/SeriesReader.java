@@ -166,16 +166,25 @@ final class SeriesReader {
      * @throws UncheckedIOException if the history cannot be read
      */
     boolean replay(WatchedSeries series, long from, Predicate<Sample> sink) {
-        Sample newest = series.newest();
+        return replay(series, from, series.newest(), 0, sink);
+    }
+
+    /** Replays only the upload's rows, since a clock that is reset twice, or is ahead, repeats the timestamps of other rows. */
+    boolean replay(WatchedSeries series, MisdatedUpload upload, Predicate<Sample> sink) {
+        return replay(series, upload.from(), upload.latest(), upload.first().sequence(), sink);
+    }
+
+    private boolean replay(WatchedSeries series, long from, Sample newest, long firstSequence, Predicate<Sample> sink) {
         int[] rows = {0};
         HeldState state = new HeldState(ColumnMeaning.of(series.column));
         return lookback.inTimeOrder(series.owner.id, from, newest.time() + 1, row -> {
             long time = row.millis();
             double value = state.next(time, series.owner.value(row, series));
             boolean counts = !Double.isNaN(value) && !lookback.imported().contains(row.sensor(), time)
-                    && (time < newest.time() || row.sequence() < newest.sequence());
+                    && row.sequence() >= firstSequence && (time < newest.time() || row.sequence() < newest.sequence());
+            long heard = newest.heard() - (newest.time() - time);
             return ++rows[0] <= MAX_REPLAYED_ROWS
-                    && (!counts || sink.test(new Sample(row.sequence(), time, value, series.toSteady(time), newest.arrived(), false)));
+                    && (!counts || sink.test(new Sample(row.sequence(), time, value, heard, newest.arrived(), false)));
         }) && sink.test(newest);
     }
 

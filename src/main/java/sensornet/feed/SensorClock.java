@@ -1,5 +1,6 @@
 package sensornet.feed;
 
+import java.util.stream.LongStream;
 import sensornet.feed.Arrival.Kind;
 
 /**
@@ -10,6 +11,7 @@ import sensornet.feed.Arrival.Kind;
  * back, or after one reading dated next year. So the newest timestamp wins, with these exceptions:
  * <ul>
  * <li>A timestamp in the future does not make readings dated now or later count as old.
+ * <li>A timestamp from a clock that was reset to 1970 or 2000 counts like one in the future: its reading is dated by its arrival.
  * <li>Timestamps that advance as fast as this host's clock are live, even if wrong. In an import or backlog, they advance much faster.
  * <li>Readings that keep arriving while their timestamps barely advance are also live, because the sensor's clock has stopped.
  * </ul>
@@ -22,7 +24,13 @@ public final class SensorClock {
     /** The tolerance for comparing timestamps, since many have a resolution of one second. */
     private static final long JITTER_MS = 1_000;
     /** An offset of this size suggests a wrong clock: a wrong time zone is an hour off, but delivery rarely takes that long. */
-    private static final long LARGE_OFFSET_MS = 50 * 60_000;
+    public static final long LARGE_OFFSET_MS = 50 * 60_000;
+    /** Rows of one burst that lie further apart than this come from different settings of the sensor's clock. */
+    public static final long MAX_UPLOAD_MS = 31 * 86_400_000L;
+    private static final long DAY_MS = 86_400_000;
+    private static final long YEAR_MS = 366 * DAY_MS;
+    /** A clock without power starts again at 1970 or at this time, the beginning of 2000. */
+    private static final long YEAR_2000 = 946_684_800_000L;
     /**
      * The sensor's clock counts as stopped once it has advanced at half speed or less this many times in a row. A single slow step could be
      * a pause in reading an old file.
@@ -47,6 +55,8 @@ public final class SensorClock {
     private long stepTime = NONE;
     private long stepArrival;
     private int slowSteps;
+    /** The latest timestamp in the current burst of misdated readings. */
+    private long latestMisdated = NONE;
 
     /**
      * Classifies the next reading, and updates the estimate of the sensor's clock error.
@@ -70,6 +80,9 @@ public final class SensorClock {
         if (!(isPunctual(time, now) && time >= newest) && keepsPace(time, now)) {
             adopt(time, error);
         }
+        if (isMisdated(time + behindMs, now)) {
+            return byArrival(time, now);
+        }
         long heard = Math.min(now, time + behindMs);
         greatestDelay = Math.max(now - heard, now - lastArrival < MIN_OBSERVATION_MS ? greatestDelay : 0);
         lastArrival = now;
@@ -83,15 +96,36 @@ public final class SensorClock {
         } else if (heard < now) {
             newest = time;
             return new Arrival(late(now - heard), heard);
-        } else if (time + behindMs - now < LARGE_OFFSET_MS) {
+        } else {
             newest = now - behindMs; // The sensor's clock is slightly ahead, and the remaining rows of this upload may be older.
         }
         return new Arrival(Kind.LIVE, heard);
     }
 
+    /** Returns whether a timestamp, corrected by the known clock error, is far ahead, or has jumped to a year in which clocks restart. */
+    private boolean isMisdated(long corrected, long now) {
+        boolean continuesAnOldFile = newest != NONE && newest + behindMs < corrected + YEAR_MS;
+        return corrected - now >= LARGE_OFFSET_MS || (isAfterAReset(corrected) && now - corrected > YEAR_MS && !continuesAnOldFile);
+    }
+
+    /** A day's margin allows for a clock in local time. */
+    private static boolean isAfterAReset(long time) {
+        return LongStream.of(0, YEAR_2000).anyMatch(reset -> time >= reset - DAY_MS && time < reset + YEAR_MS);
+    }
+
+    /** Within an upload, the latest timestamp wins, since a data logger may send its newest row first. */
+    private Arrival byArrival(long time, long now) {
+        boolean isInBurst = now - lastArrival < MIN_OBSERVATION_MS;
+        boolean isOlder = isInBurst && time < latestMisdated && latestMisdated - time <= MAX_UPLOAD_MS;
+        latestMisdated = isOlder ? latestMisdated : time;
+        lastArrival = now;
+        return new Arrival(isOlder ? Kind.OLD : Kind.LIVE, now);
+    }
+
     /** Prevents the next reading from counting as the end of a backlog that began with the earlier ones, however soon it arrives. */
     void endBurst() {
         greatestDelay = 0;
+        latestMisdated = NONE;
     }
 
     private Kind late(long delay) {

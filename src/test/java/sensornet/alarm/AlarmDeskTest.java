@@ -149,7 +149,6 @@ class AlarmDeskTest {
         freezer outside 2..8 | Warning: the current value of -20 °C is already below this limit. Check the sign and the unit.
         freezer outside -30..15 | Did you mean -15 °C?
         freezer below -60 | Check the sign and the unit
-        freezer above -15 for 3h during 08:00-10:00 UTC | never raise an alarm
         freezer above -15 during Mon-Fri UTC | nobody is notified about freezer from Sat 00:00 to Mon 00:00.
         """)
     void addingARuleWarnsIfItsLimitIsFarFromTheCurrentValueOrItsHoursAreRestricted(String rule, String warning) throws RuleException {
@@ -157,6 +156,18 @@ class AlarmDeskTest {
         String answer = g.add(rule);
         assertTrue(answer.contains(warning), answer);
         assertThat(g.add("freezer above -15 for 1m")).doesNotContain("Warning");
+    }
+
+    @Test
+    void ruleWhoseDelayDoesNotFitIntoItsHoursIsRefusedButAStoredOneStays() throws RuleException {
+        g.reports("freezer", -20);
+        String unfit = "freezer above -15 for 3h during 08:00-10:00 UTC";
+        assertThat(assertThrows(RuleException.class, () -> g.add(unfit))).hasMessageContaining("shorten the delay");
+        g.add("freezer above -15 for 3h during 22:00-02:00 UTC");
+        g.add("freezer above -15 for 30h during Sat,Sun UTC");
+        g.member("c").logbook.append("anna", Edit.put(AlarmBook.RULE, unfit, Map.of()));
+        g.settle();
+        assertThat(rules()).hasSize(3).contains(unfit);
     }
 
     @Test
