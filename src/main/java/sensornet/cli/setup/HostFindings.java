@@ -6,8 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import sensornet.base.host.ToolOutput;
+import sensornet.cli.Opt;
+import sensornet.cli.RawOptions;
 import sensornet.findings.MachineFindings;
 import sensornet.net.Adapter;
 import sensornet.net.BindAddress;
@@ -51,6 +55,13 @@ final class HostFindings {
         } catch (IOException e) {
             return Optional.empty(); // File system information is unavailable in a chroot.
         }
+    }
+
+    /** Returns a warning for each key, keystore or token file in the options that the service cannot read. */
+    static List<String> secretsClosedToService(RawOptions raw) {
+        return Stream.of(Opt.KEY_FILE, Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE, Opt.HTTP_TOKEN_FILE)
+                .filter(opt -> raw.isGiven(opt) && !opt.isNoKey(raw.value(opt).text()))
+                .flatMap(opt -> readableByService(Path.of(raw.value(opt).text())).stream()).toList();
     }
 
     /** Warns if the file's permissions deny the service access. A trial read would prove nothing, since doctor may run as root. */

@@ -65,6 +65,11 @@ final class ServiceUnit {
         return settings.getOrDefault(setting, List.of());
     }
 
+    /** Returns whether the unit runs as the package's user, with no further groups that might let it read a file. */
+    boolean runsAsPackaged() {
+        return all("User").equals(List.of(SystemService.USER)) && all("Group").isEmpty() && all("SupplementaryGroups").size() == 1;
+    }
+
     /** Returns whether a path in the options may be valid only for the running unit. */
     boolean hasOwnPaths() {
         return settings.keySet().stream().anyMatch(setting -> setting.equals("WorkingDirectory") || setting.contains("Credential"));

@@ -3,18 +3,19 @@ package sensornet.cli.setup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import sensornet.PeerConfig;
-import sensornet.cli.ConfigReader;
+import java.util.Set;
 import sensornet.cli.LogSetup;
+import sensornet.cli.Opt;
 import sensornet.cli.RawOptions;
 import sensornet.cli.Secrets;
 import sensornet.cli.Subcommands;
 import sensornet.cli.UsageException;
 import sensornet.internal.message.Errand;
-import sensornet.notify.NotifySettings.Destination;
+import sensornet.notify.channel.Sender;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.notify.delivery.SendProblem;
 
@@ -23,7 +24,15 @@ import sensornet.notify.delivery.SendProblem;
  * the names of the enabled and running units, and stops the upgrade if it fails.
  */
 public final class UpgradeCheck {
-    private UpgradeCheck() {
+    private final ServiceUnit unit;
+    private final boolean needsItsFiles;
+    private final Set<String> reasons = new LinkedHashSet<>();
+    private List<String> args = List.of();
+    private Map<String, String> variables = Map.of();
+
+    private UpgradeCheck(ServiceUnit unit, boolean needsItsFiles) {
+        this.unit = unit;
+        this.needsItsFiles = needsItsFiles;
     }
 
     public static void main(String[] units) throws IOException {
@@ -43,49 +52,61 @@ public final class UpgradeCheck {
             ServiceUnit unit = new ServiceUnit(root, name);
             // On a host that was never set up, the options name a key file that does not exist yet.
             boolean needsItsFiles = inUse.contains(name) && !unit.hasOwnPaths();
-            refusal(unit, needsItsFiles).ifPresent(reason -> refusals.add("the new release refuses the options of " + name + " in "
-                    + String.join(" or ", unit.optionFiles().stream().map(Path::toString).toList()) + ":\n  " + reason));
+            Set<String> reasons = new UpgradeCheck(unit, needsItsFiles).reasons();
+            if (!reasons.isEmpty()) {
+                String files = String.join(" or ", unit.optionFiles().stream().map(Path::toString).toList());
+                refusals.add("the new release refuses the options of " + name + " in " + files + ":\n  " + String.join("\n  ", reasons));
+            }
         }
         return refusals;
     }
 
-    private static Optional<String> refusal(ServiceUnit unit, boolean needsItsFiles) {
-        List<String> args = List.of();
-        Map<String, String> variables = Map.of();
+    /** Returns all reasons at once, because the previous release may no longer start once the owner has changed an option. */
+    private Set<String> reasons() {
         try {
             Optional<List<String>> ofUnit = unit.arguments();
             if (ofUnit.isPresent()) {
                 args = ofUnit.get();
                 variables = unit.variables();
-                check(args, variables);
+                check();
             }
-            return Optional.empty();
-        } catch (UsageException e) {
-            return Optional.of(Secrets.hide(e.getMessage(), args, variables));
-        } catch (IOException e) {
-            return needsItsFiles ? Optional.of(e.getMessage()) : Optional.empty();
+        } catch (UsageException | IOException e) {
+            refuse(e);
+        }
+        return reasons;
+    }
+
+    private void refuse(Exception reason) {
+        if (needsItsFiles || reason instanceof UsageException) {
+            reasons.add(Secrets.hide(reason.getMessage(), args, variables));
         }
     }
 
-    private static void check(List<String> args, Map<String, String> variables) throws UsageException, IOException {
+    private void check() throws UsageException, IOException {
         if (!args.isEmpty() && Subcommands.isName(args.get(0))) {
             Subcommands.check(args.get(0), args.subList(1, args.size()));
-        } else {
-            checkMail(ConfigReader.read(RawOptions.read(args, variables)));
+            return;
+        }
+        RawOptions raw = RawOptions.read(args, variables);
+        for (RawOptions.Value channel : raw.values(Opt.NOTIFY)) {
+            HostChannels.destinations(channel.text()).stream().map(each -> problem(each.sender())).filter(problem -> !problem.isEmpty())
+                    .forEach(problem -> reasons.add(channel.shown() + ": " + problem));
+        }
+        if (!reasons.isEmpty()) {
+            raw.forget(Opt.NOTIFY);
+        }
+        UsableOptions.read(raw, "peer", (opt, e) -> refuse(e));
+        if (needsItsFiles && unit.runsAsPackaged()) {
+            reasons.addAll(HostFindings.secretsClosedToService(raw)); // This check runs as root, and so could read them.
         }
     }
 
-    /** A peer would start with such a channel, but could send no alarm on it. A server that is merely down stops no upgrade. */
-    private static void checkMail(PeerConfig config) throws UsageException {
-        for (Destination channel : config.notifySettings().destinations()) {
-            if (channel.spec().kind() != ChannelSpec.Kind.MAIL) {
-                continue;
-            }
-            SendProblem problem = channel.sender().perform(new Errand.Prove(), null).problem();
-            if (problem.reason() == SendProblem.Reason.TLS_REQUIRED) {
-                throw new UsageException("the mailto:// URL for " + channel.sender().server() + " has a password, which needs TLS, but "
-                        + problem.text());
-            }
+    /** A peer would start with a mail server that lacks TLS, but could send no alarm there. One that is merely down stops no upgrade. */
+    private static String problem(Sender sender) {
+        if (sender.kind() != ChannelSpec.Kind.MAIL) {
+            return sender.refusal();
         }
+        SendProblem problem = sender.perform(new Errand.Prove(), null).problem();
+        return problem.reason() == SendProblem.Reason.TLS_REQUIRED ? "a password needs TLS, but " + problem.text() : "";
     }
 }

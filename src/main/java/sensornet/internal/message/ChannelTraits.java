@@ -9,16 +9,20 @@ import java.util.List;
  * @param target a six-digit hash that is equal for URLs that reach the same recipient through the same server
  * @param hasButtons whether the URL has {@code reply=yes}
  * @param darkMs the delay of the dead man's switch ({@code dark=}), or 0 if it is off
- * @param alias the target that an ntfy topic has with TLS switched on or off; empty for other services
+ * @param aliases the targets that an ntfy topic may have with TLS switched on or off; empty for other services
  */
-public record ChannelTraits(String service, String target, boolean hasButtons, long darkMs, String alias) {
+public record ChannelTraits(String service, String target, boolean hasButtons, long darkMs, List<String> aliases) {
+    public ChannelTraits {
+        aliases = List.copyOf(aliases);
+    }
+
     public ChannelTraits(String service, String target, boolean hasButtons, long darkMs) {
-        this(service, target, hasButtons, darkMs, "");
+        this(service, target, hasButtons, darkMs, List.of());
     }
 
     /** Returns whether a stored target, such as a person's base, means this channel. The URL may have been switched to TLS since. */
     public boolean hasTarget(String stored) {
-        return stored.equals(target) || stored.equals(alias);
+        return stored.equals(target) || aliases.contains(stored);
     }
 
     /** Whether people read this channel. They get a burst of alarms as one message, while programs get each one immediately. */

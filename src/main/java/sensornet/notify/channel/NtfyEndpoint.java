@@ -3,7 +3,9 @@ package sensornet.notify.channel;
 import static sensornet.notify.channel.ChannelUrl.require;
 
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import sensornet.alarm.Notice;
 import sensornet.net.Interfaces;
 import sensornet.notify.delivery.SendResult;
@@ -12,6 +14,7 @@ import sensornet.notify.delivery.SendResult;
 final class NtfyEndpoint {
     static final String HOSTED = "ntfy.sh";
     private static final int MAX_NAME = 64;
+    private static final List<String> USUAL_HTTP_PORTS = List.of(":80", ":2586", ":8080");
     /**
      * The minimum pause after HTTP 429. ntfy asks for 5 seconds at most, but every 429 counts towards a ban, and that count drops by only
      * one every 6 seconds.
@@ -56,9 +59,12 @@ final class NtfyEndpoint {
         return !secret.isEmpty() && uri.getScheme().equals("http") && !Interfaces.namesLoopback(ChannelUrl.Server.of(uri).host());
     }
 
-    /** Returns this topic's URL with https in place of http, or the reverse. */
-    String withOtherScheme() {
-        return (uri.getScheme().equals("http") ? "https:" : "http:") + uri.getRawSchemeSpecificPart();
+    /** Returns the URLs that this topic may have had before TLS was switched on or off. That switch often changes the port too. */
+    Stream<String> withOtherScheme() {
+        ChannelUrl.Server server = ChannelUrl.Server.of(uri);
+        boolean hasTls = uri.getScheme().equals("https");
+        return Stream.concat(Stream.of(":" + server.port(), ""), hasTls ? USUAL_HTTP_PORTS.stream() : Stream.empty()).distinct()
+                .map(port -> (hasTls ? "http://" : "https://") + server.host() + port + uri.getRawPath());
     }
 
     /** Returns the URL of a companion topic, such as {@code TOPIC-reply}. Its name derives from this topic's, so it is secret too. */

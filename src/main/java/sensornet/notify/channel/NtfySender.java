@@ -53,7 +53,7 @@ final class NtfySender extends ReadableSender {
         tags = url.parameter("tags", "xtags");
         click = url.parameter("click");
         traits = new ChannelTraits(Kind.NTFY.word(), ChannelUrl.fingerprint(topic.uri.toString()), hasButtons,
-                NtfySchedule.parse(url.parameter("dark")), ChannelUrl.fingerprint(topic.withOtherScheme()));
+                NtfySchedule.parse(url.parameter("dark")), topic.withOtherScheme().map(ChannelUrl::fingerprint).toList());
         declinesTls = !url.parameter("tls").isEmpty();
         require(!declinesTls || !url.readFlag("tls"), "tls= can only be no: for TLS, write ntfys://");
         require(!declinesTls || url.scheme.equals("ntfy"), "ntfys:// always uses TLS: leave tls=no out, or write ntfy://");

@@ -53,6 +53,12 @@ class DoctorCommandTest {
     }
 
     @Test
+    void missingKeyFileIsNotAlsoReportedAsANetworkWithoutAKey() throws Exception {
+        List<String> found = doctor("PEER_BIND=192.0.2.1\nPEER_SENSOR=none\nPEER_KEY_FILE=" + dir.resolve("missing") + "\n");
+        assertEquals(1, found.stream().filter(line -> line.contains("cannot start")).count(), found::toString);
+    }
+
+    @Test
     void mapOptionThatSplitsAGatewayIntoSensorsIsNotReportedAsUnused() throws Exception {
         List<String> found = doctor("PEER_SENSOR=stdin\nPEER_SENSOR_OPTION=gw:map=label:name,bed:map=t2:temp\n");
         assertEquals(List.of("bed"), found.stream().filter(line -> line.contains("has no effect"))

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -17,6 +18,7 @@ import sensornet.FullTier;
 import sensornet.cli.Opt;
 import sensornet.cli.UsageException;
 import sensornet.notify.channel.NtfyTopic;
+import sensornet.notify.delivery.Person;
 
 /** Setup on a host whose saved options are unsafe, and therefore refused. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sysfs and file modes")
@@ -54,6 +56,17 @@ class SetupRefusalsTest {
             assertEquals(List.of(fixed), options("a").all(Opt.NOTIFY));
         }
         assertEquals("ntfy://u:p@box/anna?tls=no", NtfyTopic.siblingUrl("ntfy://u:p@box/lab?reply=yes&tls=no", "anna"));
+    }
+
+    @Test
+    void personKeepsHerBaseIfItSwitchesToTlsFromTheSameOrAUsualPort() throws IOException {
+        write("a/peer.env", "PEER_NOTIFY=ntfys://u:p@box:8443/lab\n");
+        HostOptions switched = options("a");
+        Map.of("box:8443/lab", true, "box/lab", true, "box:2586/lab", true, "box:81/lab", false, "box/other", false, "other/lab", false)
+                .forEach((before, keeps) -> {
+                    String base = HostChannels.target(HostChannels.destinations("ntfy://" + before).getFirst());
+                    assertEquals(keeps, HostChannels.hasBaseOf(new Person("Anna", 0, "salt", base), switched), before);
+                });
     }
 
     private String setup(String host, String input, String... options) throws UsageException, IOException {

@@ -3,6 +3,11 @@ package sensornet.cli.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.tls.GroupKey;
 
 @EnabledOnOs(value = OS.LINUX, disabledReason = "is for the Debian package")
 class UpgradeCheckTest {
@@ -53,12 +59,37 @@ class UpgradeCheckTest {
     }
 
     @Test
-    void missingKeyFileStopsTheUpgradeOnlyIfThePeerIsInUse() throws IOException {
+    void missingOrUnreadableKeyFileStopsTheUpgradeOnlyIfThePeerIsInUse() throws IOException {
         write(OPTIONS, "PEER_KEY_FILE=" + root.resolve("group.key") + "\n");
         assertThat(refusals()).isEmpty();
         assertThat(refusals(PEER)).singleElement().asString().contains("does not exist");
+        GroupKey.random().write(root.resolve("group.key"));
+        assertThat(refusals(PEER)).singleElement().asString().contains("the service cannot read", "chgrp sensornet");
         write("etc/systemd/system/" + PEER + ".d/key.conf", "[Service]\nLoadCredential=key:/root/key\n");
         assertThat(refusals(PEER)).isEmpty();
+    }
+
+    @Test
+    void allRefusalsAreNamedAtOnceIncludingAMailServerWithoutTls() throws IOException {
+        try (ServerSocket smtp = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Thread.ofPlatform().daemon().start(() -> greetWithoutStartTls(smtp));
+            // This spelling of the loopback address counts as another machine.
+            write(OPTIONS, "PEER_BIND=192.0.2.1\nPEER_KEEP_FOR=400\nPEER_NOTIFY=a=ntfy://u:hunter2@box/a,b=ntfy://u:hunter2@box/b,"
+                    + "office=mailto://u:hunter2@[::ffff:127.0.0.1]:" + smtp.getLocalPort() + "\n");
+            assertThat(refusals(PEER)).singleElement().asString().hasLineCount(6).doesNotContain("hunter2")
+                    .contains("PEER_BIND=", "PEER_KEEP_FOR=", "=a=ntfy", "=b=ntfy").containsPattern("=office=mailto.*mode=insecure");
+        }
+        write(OPTIONS, "PEER_NOTIFY=mailto://u:p@[::ffff:127.0.0.1]:1\n");
+        assertThat(refusals(PEER)).as("a server that is down").isEmpty();
+    }
+
+    private static void greetWithoutStartTls(ServerSocket server) {
+        try (Socket client = server.accept()) {
+            client.getOutputStream().write("220 hello\r\n250 hello\r\n221 bye\r\n".getBytes(StandardCharsets.US_ASCII));
+            client.getInputStream().readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test
