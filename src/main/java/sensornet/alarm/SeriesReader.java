@@ -180,8 +180,9 @@ final class SeriesReader {
         return lookback.inTimeOrder(series.owner.id, from, newest.time() + 1, row -> {
             long time = row.millis();
             double value = state.next(time, series.owner.value(row, series));
+            boolean isBeforeNewest = time < newest.time() || row.sequence() < newest.sequence();
             boolean counts = !Double.isNaN(value) && !lookback.imported().contains(row.sensor(), time)
-                    && row.sequence() >= firstSequence && (time < newest.time() || row.sequence() < newest.sequence());
+                    && row.sequence() >= firstSequence && isBeforeNewest;
             long heard = newest.heard() - (newest.time() - time);
             return ++rows[0] <= MAX_REPLAYED_ROWS
                     && (!counts || sink.test(new Sample(row.sequence(), time, value, heard, newest.arrived(), false)));
