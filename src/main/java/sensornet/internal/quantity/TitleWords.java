@@ -59,7 +59,7 @@ public final class TitleWords {
     /** Words that mark a logger's internal temperature. Imports prefer other temperatures; live input keeps it as an extra column. */
     public static final Pattern OF_LOGGER = Pattern.compile("cpu|gpu|chip|soc|board|panel|batt?(?:ery)?|rtc|mcu");
     /** Words that mark a humidity as something other than the relative humidity of the air. */
-    static final Pattern OTHER_HUMIDITY = Pattern.compile("abs.*|specific|soil|boden|sol|suelo|leaf|blatt|ratio|g|kg");
+    static final Pattern OTHER_HUMIDITY = Pattern.compile("abs.*|def|.*defi[cz].*|specific|soil|boden|sol|suelo|leaf|blatt|ratio|g|kg");
     public static final Pattern MEASURED = Pattern.compile("current|actual|measured|mesuree?|ist|aktuell.?|pv");
     /**
      * Matches a title whose final F may mean Fahrenheit or end a model name, as in {@code temp_ws2902f}. Hex ids and labelled serial
