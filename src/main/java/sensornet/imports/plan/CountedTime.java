@@ -2,6 +2,7 @@ package sensornet.imports.plan;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -31,8 +32,11 @@ final class CountedTime implements RowTime {
     private final Optional<Duration> every;
     /** The column with the elapsed time or the time of day, or null if there is none. */
     private final ColumnSurvey column;
-    /** With {@code --every}, the number of rows read so far. Otherwise, the number of midnights passed. */
+    private final Optional<DayNumbers> days;
+    /** The number of rows read so far. Used only with {@code --every}. */
     private long count;
+    /** The date of the previous row. Used only with times of day. */
+    private LocalDate date;
     private long previous = -1;
 
     CountedTime(TableSurvey table, ColumnRoles roles, ImportOptions options, Findings findings) {
@@ -47,6 +51,9 @@ final class CountedTime implements RowTime {
             findings.ask(withCause(questionAboutStart(), table));
         }
         start = options.start().map(stamp -> start(stamp, options, findings)).orElse(Instant.EPOCH.atZone(ZoneOffset.UTC));
+        date = start.toLocalDate();
+        boolean usesClocks = every.isEmpty() && column != null && column.isClocks();
+        days = usesClocks ? DayNumbers.find(roles, column) : Optional.empty();
     }
 
     /** Whether the column holds elapsed time in a unit that its title names, such as "Time (s)". */
@@ -84,7 +91,7 @@ final class CountedTime implements RowTime {
     }
 
     @Override
-    public long of(TextRecord row, String series, Supplier<String> content) {
+    public long of(TextRecord row, String series, Supplier<String> content) throws OpenQuestions {
         if (every.isPresent()) {
             return after(every.get().toMillis() / 1000.0 * count++);
         }
@@ -97,10 +104,13 @@ final class CountedTime implements RowTime {
             return NONE;
         }
         if (previous - clock.nanoOfDay() > MAX_STEP_BACK) {
-            count++;
+            date = date.plusDays(1);
+        }
+        if (days.isPresent()) {
+            date = days.get().dateOf(row, date);
         }
         previous = clock.nanoOfDay();
-        return nanos(start.toLocalDate().plusDays(count).atStartOfDay().plusNanos(previous).atZone(start.getZone()));
+        return nanos(date.atStartOfDay().plusNanos(previous).atZone(start.getZone()));
     }
 
     private long after(double seconds) {

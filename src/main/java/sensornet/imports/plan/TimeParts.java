@@ -19,8 +19,8 @@ import sensornet.imports.file.TextRecord;
 final class TimeParts {
     private static final Pattern YEAR = titles("year|yy|yyyy|yr|jahr|ano|annee|anno|jaar");
     private static final Pattern MONTH = titles("month|mo|mm|mon|monat|mes|mois|mese|maand");
-    private static final Pattern DAY = titles("day|dd|dy|tag|dia|jour|giorno|dag");
-    private static final Pattern DAY_OF_YEAR = titles("doy|dayofyear|julian(?:day)?|jday|yday|day");
+    static final Pattern DAY = titles("day|dd|dy|tag|dia|jour|giorno|dag");
+    static final Pattern DAY_OF_YEAR = titles("doy|dayofyear|julian(?:day)?|jday|yday|day");
     private static final Pattern HOUR = titles("hours?|hh|hr|hhmm|hourminute|stunde|uur");
     private static final Pattern MINUTE = titles("minutes?|min|mn|mi|mm|minuto");
     private static final Pattern SECOND = titles("seconds?|sec|ss|sekunde");
