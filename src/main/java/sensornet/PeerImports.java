@@ -13,6 +13,7 @@ import sensornet.imports.send.ImportDesk;
 import sensornet.imports.send.ImportedSpans;
 import sensornet.imports.undo.ImportUndo;
 import sensornet.imports.undo.UndoneRows;
+import sensornet.internal.choice.GroupSetting;
 import sensornet.internal.series.UndoneImports;
 import sensornet.logbook.Logbook;
 import sensornet.protocol.PeerProtocol;
@@ -38,7 +39,7 @@ final class PeerImports implements UndoneImports.Source {
         submitter = new Submitter(new ProtocolOutbox(protocol, delivered), limit, new KnownReadings(feed.past()));
         spans = ImportedSpans.following(logbook);
         ImportDesk desk = new ImportDesk(submitter, feed.past(), spans, () -> catalog.get().names(),
-                protocol.group().settings().options().keepForMs(), IMPORT_TIMEOUT);
+                () -> GroupSetting.scale(logbook), protocol.group().settings().options().keepForMs(), IMPORT_TIMEOUT);
         imports = new ImportUndo(desk, protocol, logbook, undone);
         feed.imported(this::noteIfImported);
         this.undone = undone;

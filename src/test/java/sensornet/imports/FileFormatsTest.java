@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sensornet.FullTier;
 import sensornet.imports.file.FileLimits;
 import sensornet.imports.file.InputFile;
+import sensornet.imports.file.LoneDash;
 import sensornet.imports.file.UnreadableFile;
 import sensornet.imports.plan.FilePlanner;
 import sensornet.imports.plan.ImportOptions;
@@ -61,7 +62,7 @@ class FileFormatsTest {
         Path file = Files.writeString(directory.resolve("s.csv"), "time,temp\n" + "2025-01-01T00:00Z,1\n".repeat(3));
         long[] left = {1};
         try (InputFile input = new InputFile(file, (done, all) -> left[0] = all - done); RowSpool spool = new RowSpool()) {
-            new FilePlanner(ImportOptions.NONE, spool, Imported.NOW).convert("s.csv", input.sheets(Optional.empty()));
+            new FilePlanner(ImportOptions.NONE, spool, Imported.NOW).convert("s.csv", input.sheets(Optional.empty(), LoneDash.UNKNOWN));
         }
         assertTrue(left[0] <= 0, left[0] + " bytes left");
     }

@@ -1,23 +1,24 @@
 package sensornet.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.imports.send.RowSpool;
 
-/** An import reports the dashes and lines that it ignores, because they may be a minus or the warm readings. */
+/** An import asks about or reports the dashes and lines that it cannot read, because they may be a minus or the warm readings. */
 class IgnoredTextTest {
     @TempDir
     Path directory;
 
     @Test
-    void loneDashBeforeATemperatureIsIgnoredWithOneNote() throws Exception {
-        for (String dash : List.of(" - ", " \u2013 ", " \u2014 ", " \u2212 ", "\t-\t", " Temperature: - ", " Temperature:- ",
-                " Temperature= -  ", " Temperature:\t- ", " Temperature: -\u00a0")) {
+    void loneDashAfterTheTimeIsIgnoredWithOneNote() throws Exception {
+        for (String dash : List.of(" - ", " \u2013 ", " \u2014 ", " \u2212 ", "\t-\t", " UTC - ", "Z - ")) {
             Imported imported = imported("@" + dash + "4.25 \u00b0C\n@" + dash + "12.5 \u00b0C");
             assertThat(values(imported)).as(dash).containsExactly("4.25||", "12.5||");
             assertThat(notes(imported)).as(dash).singleElement().asString()
@@ -33,9 +34,14 @@ class IgnoredTextTest {
     }
 
     @Test
-    void loneDashInAListWithCommasGetsTheNote() throws Exception {
-        assertThat(notes(imported("@ Temperature: - 4.25 \u00b0C, Humidity: 61 %\n@ Temperature: - 4.5 \u00b0C, Humidity: 62 %")))
-                .anyMatch(note -> note.startsWith("2 rows are read without the lone dash"));
+    void loneDashAfterALabelRaisesAQuestionThatEitherAnswerSettles() throws Exception {
+        for (String dash : List.of(" Temperature: - ", " Temperature:- ", " Temperature= -  ", " Temperature:\t- ", " Temperature - ",
+                " Temperature: -\u00a0", " Temperature: \u2013 ", " Temperature: \u2014 ", " - Temperature: - ", "\tTemperature: - ")) {
+            String text = "@" + dash + "4.25 \u00b0C\n@" + dash + "12.5 \u00b0C";
+            assertThatThrownBy(() -> imported(text), dash).hasMessageContaining("--lone-dash");
+            assertThat(values(imported(text, "--lone-dash=minus"))).as(dash).containsExactly("-4.25||", "-12.5||");
+            assertThat(values(imported(text, "--lone-dash=punctuation"))).as(dash).containsExactly("4.25||", "12.5||");
+        }
     }
 
     @Test
@@ -47,11 +53,10 @@ class IgnoredTextTest {
     }
 
     @Test
-    void secondTemperatureGetsTheNoteToo() throws Exception {
+    void loneDashBeforeASecondTemperatureRaisesTheQuestionToo() throws Exception {
         Path file = Files.writeString(directory.resolve("a.txt"), "2026-04-18 09:10:00 4.25 \u00b0C - 20.5 \u00b0C\n"
                 + "2026-04-18 09:11:00 4.5 \u00b0C - 20.25 \u00b0C");
-        assertThat(notes(Imported.of(file, List.of("--time-zone=UTC", "--map=3:temperature"))))
-                .anyMatch(note -> note.startsWith("2 rows are read without the lone dash"));
+        assertThatThrownBy(() -> Imported.of(file, List.of("--time-zone=UTC", "--map=3:temperature"))).hasMessageContaining("--lone-dash");
     }
 
     @Test
@@ -77,10 +82,10 @@ class IgnoredTextTest {
     }
 
     @Test
-    void bannerHidesNoIgnoredMeasurement() throws Exception {
-        for (String line : List.of("Temp1: - 2.25 C", "Temp (C): - 2.25", "Temp: - 2", "Temp1: 12.25 C (HIGH)")) {
-            Imported imported = imported("DS18B20 test\n" + "@ Temp1: 4.25 C\n".repeat(3) + "@ " + line);
-            assertThat(notes(imported)).as(line).first().asString().startsWith("1 labelled line is ignored").contains(line);
+    void singleLabelledLineWithALoneDashRaisesTheQuestion() throws Exception {
+        for (String line : List.of("Temp1: - 2.25 C", "Temp (C): - 2.25", "Temp: - 2")) {
+            assertThatThrownBy(() -> imported("DS18B20 test\n" + "@ Temp1: 4.25 C\n".repeat(3) + "@ " + line))
+                    .hasMessageContainingAll("line 5", line, "--lone-dash");
         }
     }
 
@@ -91,12 +96,13 @@ class IgnoredTextTest {
     }
 
     /** Imports the text, in which each {@code @} stands for the next timestamp. */
-    private Imported imported(String text) throws Exception {
+    private Imported imported(String text, String... options) throws Exception {
         String timed = text;
         for (int minute = 10; timed.contains("@"); minute++) {
             timed = timed.replaceFirst("@", "2026-04-18 09:" + minute + ":00");
         }
-        return Imported.of(Files.writeString(directory.resolve("a.txt"), timed), List.of("--time-zone=UTC"));
+        List<String> all = Stream.concat(Stream.of("--time-zone=UTC"), Stream.of(options)).toList();
+        return Imported.of(Files.writeString(directory.resolve("a.txt"), timed), all);
     }
 
     private static List<String> values(Imported imported) {

@@ -27,7 +27,7 @@ record Imported(List<RowSpool.Entry> rows, List<TablePlan> plans) {
             FilePlanner planner = new FilePlanner(given, spool, NOW);
             List<TablePlan> plans;
             try {
-                plans = planner.convert(String.valueOf(path.getFileName()), file.sheets(given.separator()));
+                plans = planner.convert(String.valueOf(path.getFileName()), file.sheets(given.separator(), given.loneDash()));
             } finally {
                 planner.planSoFar(); // the command prints it with each refusal
             }

@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.stream.Stream;
@@ -27,6 +28,8 @@ import sensornet.imports.plan.ImportOptions;
 import sensornet.imports.send.ImportDesk;
 import sensornet.imports.send.Transfer;
 import sensornet.imports.undo.ImportUndo;
+import sensornet.internal.quantity.TemperatureScale;
+import sensornet.json.JsonReader;
 import sensornet.json.JsonWriter;
 
 /** The {@code import} command. It parses the options and connects to a peer; {@link ImportRun} does the import. */
@@ -46,7 +49,7 @@ public final class ImportCommand implements Subcommand {
      * @param desk the connection to the peer, or null if no peer was found
      * @param failure why no peer could be reached, or null on success
      */
-    private record Connection(Transfer.Desk desk, ImportNames names, IOException failure) {
+    private record Connection(Transfer.Desk desk, ImportNames names, boolean usesFahrenheit, IOException failure) {
     }
 
     private final Connector connector;
@@ -94,6 +97,8 @@ public final class ImportCommand implements Subcommand {
                         "Import each probe of a multi-probe logger as a separate sensor, named after its column."))
                 .addOption(text(ImportOptions.UNIT, "C|F|K", "The unit for temperatures that have none."))
                 .addOption(text(ImportOptions.DECIMAL, "point|comma", "The decimal mark, if it cannot be detected."))
+                .addOption(text(ImportOptions.LONE_DASH, "minus|punctuation",
+                        "What the dash in '- 20.5' means, after a label or in a table that is separated by spaces."))
                 .addOption(texts(ImportOptions.NO_VALUE, "N",
                         "An additional number that means \"no value\". Use 'none' to record every number, even -9999. Repeatable."))
                 .addOption(text(ImportOptions.START, "TIME", "The start time of a file without dates, such as 2025-03-01T12:00."))
@@ -164,6 +169,9 @@ public final class ImportCommand implements Subcommand {
                 run.showWithoutPeer(peer.failure().getMessage());
                 return 0;
             }
+            if (peer.usesFahrenheit()) {
+                run.planForFahrenheitGroup(prompt);
+            }
             run.show(peer.desk(), peer.names());
             if (line.hasMatchedOption(DRY_RUN)) {
                 out.println("Dry run: nothing was recorded.");
@@ -179,16 +187,21 @@ public final class ImportCommand implements Subcommand {
         try {
             desk = connector.connect(line);
         } catch (IOException e) {
-            return new Connection(null, ImportNames.NONE, e);
+            return new Connection(null, ImportNames.NONE, false, e);
         }
         try {
             String check = desk.post(ImportDesk.CHECK, new byte[0]);
             // The transfer starts with the same request. The response is large, so reuse it once; a retry asks the peer again.
             Queue<String> unused = new ArrayDeque<>(List.of(check));
-            return new Connection((path, body) -> unused.isEmpty() ? desk.post(path, body) : unused.remove(), ImportNames.of(check), null);
+            Transfer.Desk reusing = (path, body) -> unused.isEmpty() ? desk.post(path, body) : unused.remove();
+            return new Connection(reusing, ImportNames.of(check), usesFahrenheit(check), null);
         } catch (IOException e) {
-            return new Connection(desk, ImportNames.NONE, e);
+            return new Connection(desk, ImportNames.NONE, false, e);
         }
+    }
+
+    private static boolean usesFahrenheit(String check) {
+        return JsonReader.read(check) instanceof Map<?, ?> answer && TemperatureScale.F.name().equals(answer.get(ImportDesk.UNIT));
     }
 
     private ImportOptions options(ParseResult line, ImportNames names) throws UsageException {
@@ -197,7 +210,7 @@ public final class ImportCommand implements Subcommand {
             if (line.hasMatchedOption(ImportOptions.SENSOR)) {
                 options = options.with(ImportOptions.SENSOR, names.id(line.matchedOptionValue(ImportOptions.SENSOR, "")));
             }
-            for (String name : List.of(ImportOptions.ZONE, ImportOptions.UNIT, ImportOptions.DECIMAL,
+            for (String name : List.of(ImportOptions.ZONE, ImportOptions.UNIT, ImportOptions.DECIMAL, ImportOptions.LONE_DASH,
                     ImportOptions.SHEET, ImportOptions.HEADER, ImportOptions.SEPARATOR, ImportOptions.FORCED_ZONE)) {
                 options = line.hasMatchedOption(name) ? options.with(name, line.matchedOptionValue(name, "")) : options;
             }

@@ -37,6 +37,9 @@ final class ImportRun implements Closeable {
     private final ProgressBar readProgress;
     private RowSpool spool = new RowSpool();
     private Transfer transfer;
+    /** The given options, with the answers so far. */
+    private ImportOptions options;
+    private FilePlanner planner;
 
     ImportRun(List<String> names, Clock clock, PrintStream out, PrintStream err) {
         this.names = names;
@@ -51,19 +54,25 @@ final class ImportRun implements Closeable {
         for (String name : names) {
             files.add(new InputFile(name.equals(STDIN) ? null : PathText.of(name, name), readProgress::show));
         }
-        ImportOptions options = given;
-        FilePlanner planner = new FilePlanner(options, spool, clock.instant());
+        convertAll(given, prompt);
+    }
+
+    /** Converts the files again if a temperature was assumed to be in °C, because that is in doubt in a group that uses °F. */
+    void planForFahrenheitGroup(ImportPrompt prompt) throws UsageException, IOException {
+        if (planner.assumesCelsius()) {
+            convertAll(options.forFahrenheitGroup(), prompt);
+        }
+    }
+
+    private void convertAll(ImportOptions given, ImportPrompt prompt) throws UsageException, IOException {
+        restart(given);
         for (int next = 0; next < files.size();) {
             try {
-                convert(planner, names.get(next), files.get(next), options);
+                convert(names.get(next), files.get(next));
                 next++;
             } catch (OpenQuestions e) {
-                showSoFar(planner, names.get(next));
-                options = prompt.ask(names.get(next), e, options);
-                spool.close();
-                spool = new RowSpool();
-                plans.setLength(0);
-                planner = new FilePlanner(options, spool, clock.instant());
+                showSoFar(names.get(next));
+                restart(prompt.ask(names.get(next), e, options));
                 next = 0;
             }
         }
@@ -77,13 +86,21 @@ final class ImportRun implements Closeable {
         transfer = new Transfer(spool);
     }
 
-    private void convert(FilePlanner planner, String name, InputFile file, ImportOptions options) throws IOException, OpenQuestions {
+    private void restart(ImportOptions with) throws IOException {
+        options = with;
+        spool.close();
+        spool = new RowSpool();
+        plans.setLength(0);
+        planner = new FilePlanner(options, spool, clock.instant());
+    }
+
+    private void convert(String name, InputFile file) throws IOException, OpenQuestions {
         try {
-            for (TablePlan plan : planner.convert(shortName(name), file.sheets(options.separator()))) {
+            for (TablePlan plan : planner.convert(shortName(name), file.sheets(options.separator(), options.loneDash()))) {
                 plans.append(ImportReport.of(name, plan)).append('\n');
             }
         } catch (UnreadableFile e) {
-            showSoFar(planner, name);
+            showSoFar(name);
             throw new IOException(Table.printable(name + ": " + e.getMessage()), e);
         } catch (FileSystemException e) {
             throw new IOException(Table.printable(Texts.reason(e)), e);
@@ -93,7 +110,7 @@ final class ImportRun implements Closeable {
         }
     }
 
-    private void showSoFar(FilePlanner planner, String name) {
+    private void showSoFar(String name) {
         readProgress.clear();
         planner.planSoFar().ifPresent(plan -> out.println("Nothing was recorded. The import plan so far:\n" + ImportReport.of(name, plan)));
     }

@@ -48,8 +48,9 @@ public final class InputFile implements Closeable {
      * Returns the file's sheets, which stay readable until {@link #release}.
      *
      * @param separator a text file's column separator, where a space matches any run of spaces; empty to detect it
+     * @param dash the meaning of a lone dash in labelled lines, and in a table that is separated by spaces
      */
-    public List<Sheet> sheets(Optional<Character> separator) throws IOException {
+    public List<Sheet> sheets(Optional<Character> separator, LoneDash dash) throws IOException {
         if (path != null && Files.isDirectory(path)) {
             throw new UnreadableFile("it is a directory: specify the files inside it instead");
         }
@@ -75,7 +76,8 @@ public final class InputFile implements Closeable {
             throw new UnreadableFile("it is a PDF: export the readings as CSV or XLSX with the logger's own program");
         }
         TextFile text = isPacked ? unpacked(size) : new TextFile(this::bytes);
-        return List.of(separator.isPresent() ? TextFormat.separated(text, separator.get()) : TextFormat.open(text, this::scratch));
+        TextFormat format = new TextFormat(text, dash);
+        return List.of(separator.isPresent() ? format.separated(separator.get()) : format.open(this::scratch));
     }
 
     /** Returns the input's size in bytes. A pipe has no size, so it is first copied to a temporary file. */

@@ -32,25 +32,30 @@ final class LabelledLines {
     }
 
     /** Returns whether at least half of the lines with digits have name-value pairs, and at least one value is not a date or time. */
-    static boolean fit(List<String> sample) {
-        List<Map<String, String>> labelled = sample.stream().map(LabelledLines::values).filter(values -> !values.isEmpty()).toList();
+    static boolean fit(List<String> sample, LoneDash dash) {
+        List<Map<String, String>> labelled = sample.stream().map(line -> values(line, dash))
+                .filter(values -> !values.isEmpty()).toList();
         return labelled.stream().flatMap(values -> values.values().stream()).anyMatch(cell -> TimeText.parse(cell) == null)
                 && 2L * labelled.size() >= sample.stream().filter(LabelledLines::hasDigit).count();
     }
 
     /** Reads the file as one table. Consecutive lines form one row until a value's name repeats or the time changes. */
-    static Sheet read(TextFile text, CellFile rows) throws IOException {
+    static Sheet read(TextFile text, LoneDash dash, CellFile rows) throws IOException {
         LineCount unreadable = new LineCount();
         LineCount others = new LineCount();
+        LineCount withLoneDash = new LineCount();
         try (TextFile.Cursor lines = text.open()) {
             Map<String, String> row = new LinkedHashMap<>();
             long first = 0;
             long number = 1;
             for (String line = lines.next(); line != null; line = lines.next(), number++) {
-                Map<String, String> values = values(line);
+                Map<String, String> values = values(line, dash);
                 if (values.isEmpty() && hasDigit(line)) {
                     LineCount ignored = MEASUREMENT.matcher(line).find() ? unreadable : others;
                     ignored.add(new TextRecord(number, List.of(line)));
+                }
+                if (values.isEmpty() && dash == LoneDash.UNKNOWN && failsOnlyForDash(line)) {
+                    withLoneDash.add(new TextRecord(number, List.of(line)));
                 }
                 boolean repeats = values.entrySet().stream().anyMatch(value -> row.containsKey(value.getKey())
                         && !(value.getKey().equals(TIME) && value.getValue().equals(row.get(TIME))));
@@ -63,17 +68,28 @@ final class LabelledLines {
             }
             rows.add(first, row);
         }
-        List<String> remarks = text.sample().stream().takeWhile(line -> values(line).isEmpty())
+        List<String> remarks = text.sample().stream().takeWhile(line -> values(line, dash).isEmpty())
                 .filter(line -> line.length() <= TableFinder.MAX_REMARK_LENGTH).toList();
         List<String> notes = new ArrayList<>();
         unreadable.sentence("labelled line", "ignored for having an unknown format")
-                .ifPresent(note -> notes.add(note + "; keep only the time, labels, numbers and units, with no space after a minus"));
+                .ifPresent(note -> notes.add(note + "; keep only the time, labels, numbers and units"));
         others.sentence("other line", "ignored").ifPresent(notes::add);
-        return Sheet.titled(() -> text.encoding() + ", name-value pairs", rows, rows.titles(), remarks).withNotes(notes);
+        return Sheet.titled(() -> text.encoding() + ", name-value pairs", rows, rows.titles(), remarks)
+                .withIgnoredLines(notes, withLoneDash.first());
+    }
+
+    private static boolean failsOnlyForDash(String line) {
+        return !values(LoneDash.MINUS.applyTo(line)).isEmpty();
     }
 
     private static boolean hasDigit(String line) {
         return line.chars().anyMatch(Character::isDigit);
+    }
+
+    /** Applies the dash's meaning only to a line that needs it, so that a true minus sign (U+2212) after a label stays a minus. */
+    private static Map<String, String> values(String line, LoneDash dash) {
+        Map<String, String> asWritten = values(line);
+        return asWritten.isEmpty() && dash != LoneDash.UNKNOWN ? values(dash.applyTo(line)) : asWritten;
     }
 
     /** Returns the line's values by name, or an empty map if it has no name-value pairs. */

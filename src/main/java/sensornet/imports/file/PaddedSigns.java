@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 
 /**
  * Keeps a padded number such as {@code - 20.5} in one cell of a table that is separated by spaces. A lone dash may also be an empty cell or
- * a separator, but a lone plus may not. So a dash counts as a sign only at a position where some row has a padded plus.
+ * a separator, but a lone plus may not. So a dash counts as a sign at a position where some row has a padded plus.
+ * {@link LoneDash} covers the other dashes.
  */
 final class PaddedSigns {
     private static final Pattern ROW = Pattern.compile("^ *+\\d");
@@ -21,14 +22,14 @@ final class PaddedSigns {
     }
 
     /** Returns the lines with each sign moved next to its digits, which keep their place below the titles. */
-    static TextFile.LineSource joined(TextFile.LineSource lines, char separator, List<String> sample) {
+    static TextFile.LineSource joined(TextFile.LineSource lines, char separator, List<String> sample, LoneDash dash) {
         if (separator != DelimitedText.BLANKS) {
             return lines;
         }
         Set<Integer> positions = signPositions(sample);
         return () -> {
             String line = lines.next();
-            return line == null ? null : moveSigns(line, positions);
+            return line == null ? null : dash.applyTo(moveSigns(line, positions));
         };
     }
 

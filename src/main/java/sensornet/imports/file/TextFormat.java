@@ -18,41 +18,47 @@ final class TextFormat {
     private record Trial(char separator, long score) {
     }
 
-    private TextFormat() {
+    private final TextFile text;
+    private final LoneDash dash;
+
+    TextFormat(TextFile text, LoneDash dash) {
+        this.text = text;
+        this.dash = dash;
     }
 
-    static Sheet open(TextFile text, InputFile.Scratch scratch) throws IOException {
+    Sheet open(InputFile.Scratch scratch) throws IOException {
         if (JsonRows.isJson(text)) {
             return new JsonRows(text, new CellFile(scratch.get())).read();
         }
         List<String> sample = text.sample();
-        if (sample.stream().anyMatch(line -> line.startsWith("DATA|")) && LabelledLines.fit(sample)) {
-            return LabelledLines.read(text, new CellFile(scratch.get()));
+        if (sample.stream().anyMatch(line -> line.startsWith("DATA|")) && LabelledLines.fit(sample, dash)) {
+            return LabelledLines.read(text, dash, new CellFile(scratch.get()));
         }
         Trial best = best(sample, SEPARATORS, true);
         if (best.score() < TIME_TITLE_BONUS) {
             Trial blanks = best(sample, String.valueOf(DelimitedText.BLANKS), true);
-            if (blanks.score() < TIME_TITLE_BONUS && LabelledLines.fit(sample)) {
-                return LabelledLines.read(text, new CellFile(scratch.get()));
+            if (blanks.score() < TIME_TITLE_BONUS && LabelledLines.fit(sample, dash)) {
+                return LabelledLines.read(text, dash, new CellFile(scratch.get()));
             }
             best = blanks.score() >= TIME_TITLE_BONUS || best.score() == 0 ? blanks : best;
         }
         if (best.score() == 0) { // No table has timestamps, so fall back to a table of plain numbers.
             best = best(sample, SEPARATORS + DelimitedText.BLANKS, false);
         }
-        return separated(text, best.separator());
+        return separated(best.separator());
     }
 
-    static Sheet separated(TextFile text, char separator) {
+    Sheet separated(char separator) {
         String name = NAMES.getOrDefault(separator, "'" + separator + "'");
-        return Sheet.searched("", () -> text.encoding() + ", separated by " + name, sink -> {
+        Sheet sheet = Sheet.searched("", () -> text.encoding() + ", separated by " + name, sink -> {
             try (TextFile.Cursor lines = text.open()) {
-                new DelimitedText(separator).read(PaddedSigns.joined(lines, separator, text.sample()), sink);
+                new DelimitedText(separator).read(PaddedSigns.joined(lines, separator, text.sample(), dash), sink);
             }
         });
+        return separator == DelimitedText.BLANKS && dash == LoneDash.UNKNOWN ? sheet.withLoneDashes() : sheet;
     }
 
-    private static Trial best(List<String> sample, String separators, boolean timed) throws IOException {
+    private Trial best(List<String> sample, String separators, boolean timed) throws IOException {
         Trial best = new Trial(separators.charAt(0), 0);
         UnreadableFile failure = null;
         for (char separator : separators.toCharArray()) {
@@ -69,10 +75,10 @@ final class TextFormat {
         return best;
     }
 
-    private static long score(List<String> sample, char separator, boolean timed) throws IOException {
+    private long score(List<String> sample, char separator, boolean timed) throws IOException {
         Score score = new Score(separator);
         Iterator<String> lines = sample.iterator();
-        TextFile.LineSource joined = PaddedSigns.joined(() -> lines.hasNext() ? lines.next() : null, separator, sample);
+        TextFile.LineSource joined = PaddedSigns.joined(() -> lines.hasNext() ? lines.next() : null, separator, sample, dash);
         new TableFinder(timed, TableFinder.ANY_LINE, score).walk(sink -> new DelimitedText(separator).read(joined, sink));
         return score.values + (score.hasTimeTitle ? TIME_TITLE_BONUS : 0);
     }

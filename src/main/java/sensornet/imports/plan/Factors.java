@@ -11,7 +11,7 @@ import sensornet.sensor.source.Texts;
 /** Scales each column as {@code --factor}, its legend or its title says, and reports other possible factors near the table. */
 final class Factors {
     /** The usual range in °C, from a deep freezer to a warm room. A refrigerator logged in tenths (40 for 4 °C) falls outside it. */
-    private static final double COLDEST_USUAL = -40;
+    static final double COLDEST_USUAL = -40;
     private static final double WARMEST_USUAL = 30;
 
     private Factors() {

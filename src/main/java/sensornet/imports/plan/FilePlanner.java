@@ -41,6 +41,7 @@ public final class FilePlanner {
     private final Set<FactorRule> usedFactors = new HashSet<>();
     /** Supplies the partial plan of the table that was planned last. Null at first, and after a file has been converted successfully. */
     private Supplier<TablePlan> partialPlan;
+    private boolean assumesCelsius;
 
     /** @param spool receives the readings; if a conversion throws, the spool is incomplete and must be discarded */
     public FilePlanner(ImportOptions options, RowSpool spool, Instant now) {
@@ -122,7 +123,8 @@ public final class FilePlanner {
         for (TableSurvey table : survey.tables()) {
             String source = source(survey.sheet(), table.head());
             partialPlan = () -> table.outline(source);
-            TableConverter converter = new TableConverter(table, sensor, options, now);
+            DashCheck.askAboutLostRows(survey.sheet(), table);
+            TableConverter converter = new TableConverter(table, survey.sheet(), sensor, options, now);
             partialPlan = () -> converter.plan(source, table.outline(source).notes());
             converter.requireAnswers();
             converters.put(table.head(), converter);
@@ -135,6 +137,7 @@ public final class FilePlanner {
         others.sentence("other line", "ignored").ifPresent(notes::add);
         List<TablePlan> plans = new ArrayList<>();
         converters.forEach((head, converter) -> {
+            assumesCelsius |= converter.assumesCelsius();
             used.addAll(converter.usedRules());
             options.factors().stream().filter(converter::uses).forEach(usedFactors::add);
             plans.add(converter.plan(source(survey.sheet(), head), plans.size() + 1 < converters.size() ? List.of() : notes));
@@ -184,6 +187,11 @@ public final class FilePlanner {
             throw e.questions;
         }
         return others;
+    }
+
+    /** Whether any file so far has a temperature that was taken as °C only for lack of a unit. */
+    public boolean assumesCelsius() {
+        return assumesCelsius;
     }
 
     /** Returns the {@code --map} and {@code --factor} rules that have matched no column in any file so far, except {@code --map *}. */

@@ -11,6 +11,7 @@ import java.util.Set;
 final class Findings {
     private final Set<String> notes = new LinkedHashSet<>();
     private final Set<OpenQuestion> questions = new LinkedHashSet<>();
+    private boolean assumesCelsius;
 
     void note(String sentence) {
         notes.add(sentence);
@@ -18,6 +19,14 @@ final class Findings {
 
     void ask(OpenQuestion question) {
         questions.add(question);
+    }
+
+    void assumeCelsius() {
+        assumesCelsius = true;
+    }
+
+    boolean assumesCelsius() {
+        return assumesCelsius;
     }
 
     List<String> notes() {

@@ -16,6 +16,7 @@ import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.Stamp;
 import sensornet.imports.cell.TimeText;
 import sensornet.imports.cell.ZoneText;
+import sensornet.imports.file.LoneDash;
 import sensornet.sensor.source.SensorIds;
 
 /** The user's import settings, given as options or as answers to questions. Immutable. */
@@ -35,7 +36,10 @@ public final class ImportOptions {
     public static final String HEADER = "--header";
     public static final String SEPARATOR = "--separator";
     public static final String FACTOR = "--factor";
+    public static final String LONE_DASH = "--lone-dash";
     public static final ImportOptions NONE = new ImportOptions(Map.of());
+    /** The key for the group's display unit. It is not a command-line option, because the peer supplies it. */
+    private static final String FAHRENHEIT_GROUP = "Fahrenheit group";
     private static final String NO_CODES = "none";
     private static final Map<String, Character> SEPARATORS = Map.of("comma", ',', "semicolon", ';', "tab", '\t', "\\t", '\t', "bar", '|',
             "blank", ' ', "space", ' ');
@@ -75,6 +79,7 @@ public final class ImportOptions {
             case FACTOR -> FactorRule.parse(value);
             case MAP -> ColumnRule.parse(value);
             case UNIT -> require(value.matches("(?i)\u00b0?[CFK]|celsius|fahrenheit|kelvin"), option, value, "C, F or K");
+            case LONE_DASH -> require(value.matches("minus|punctuation"), option, value, "minus or punctuation");
             case DECIMAL -> require(value.matches("point|comma"), option, value, "point or comma");
             case NO_VALUE -> require(value.equals(NO_CODES) || NumberText.parse(value) != null, option, value, "a number, or none");
             case START -> {
@@ -135,6 +140,19 @@ public final class ImportOptions {
 
     public Optional<Character> separator() {
         return last(SEPARATOR).map(name -> SEPARATORS.getOrDefault(name, name.charAt(0)));
+    }
+
+    public LoneDash loneDash() {
+        return last(LONE_DASH).map(word -> LoneDash.valueOf(word.toUpperCase(Locale.ROOT))).orElse(LoneDash.UNKNOWN);
+    }
+
+    /** Returns a copy for a group that shows temperatures in °F, where a temperature without a unit is not assumed to be in °C. */
+    public ImportOptions forFahrenheitGroup() {
+        return with(FAHRENHEIT_GROUP, "");
+    }
+
+    boolean isForFahrenheitGroup() {
+        return given.containsKey(FAHRENHEIT_GROUP);
     }
 
     List<FactorRule> factors() {

@@ -13,6 +13,18 @@ import sensornet.imports.cell.Stamp;
  */
 final class LocalClock {
     private static final int MAX_SEEN = 4_000;
+    /** The longest gap between the rows of an hourly logger, in seconds. It allows for a row that is a few minutes late. */
+    private static final long HOURLY = 65 * 60;
+
+    /** What a row shows about the repeated hour that the previous row was in. */
+    enum Step {
+        /** The clock stepped back, or the previous row was not in a repeated hour. */
+        AS_EXPECTED,
+        /** The clock did not step back, but a gap in the rows or their order may hide the step. */
+        NOT_SEEN,
+        /** The logger wrote at least hourly throughout, and no time came twice. */
+        MISSING
+    }
 
     private final boolean descending;
     /**
@@ -30,7 +42,8 @@ final class LocalClock {
     private ZoneOffsetTransition transition;
     private boolean hasStepped;
     private boolean beginsAfterStep;
-    private boolean missedStep;
+    /** Whether the rows have come at least hourly, and in strict order, since the last row before the repeated hour. */
+    private boolean isUnbroken;
 
     /** @param beginsAfterStep whether the first row, if inside a repeated hour, belongs to the second pass in file order */
     LocalClock(boolean descending, boolean beginsAfterStep) {
@@ -39,14 +52,21 @@ final class LocalClock {
     }
 
     /** Advances to a local time outside the repeated hour. */
-    void pass(long time) {
-        missedStep |= transition != null && !hasStepped;
+    Step pass(long time) {
+        boolean lacksStep = transition != null && !hasStepped;
+        boolean isCertain = isUnbroken && followsWithinAnHour(time);
         transition = null;
+        isUnbroken = true;
         advance(time);
+        if (!lacksStep) {
+            return Step.AS_EXPECTED;
+        }
+        return isCertain ? Step.MISSING : Step.NOT_SEEN;
     }
 
     /** Advances to a local time inside the repeated hour, and returns its UTC offset. */
     ZoneOffset passRepeatedHour(long time, ZoneOffsetTransition overlap, String cells) {
+        isUnbroken &= followsWithinAnHour(time);
         boolean isTwin = false;
         if (!overlap.equals(transition)) {
             transition = overlap;
@@ -74,18 +94,23 @@ final class LocalClock {
         return isWinterTime ? overlap.getOffsetAfter() : overlap.getOffsetBefore();
     }
 
-    private void advance(long time) {
+    private boolean followsWithinAnHour(long time) {
+        boolean isInOrder = descending ? time < previous : time > previous;
+        return isInOrder && secondsSincePrevious(time) <= HOURLY;
+    }
+
+    /** Returns the gap to the previous row, which is positive if it follows the file's time order. Returns 0 for the first row. */
+    private long secondsSincePrevious(long time) {
         long step = previous == RowTime.NONE ? 0 : time / Stamp.SECOND - previous / Stamp.SECOND;
-        long forward = descending ? -step : step;
+        return descending ? -step : step;
+    }
+
+    private void advance(long time) {
+        long forward = secondsSincePrevious(time);
         if (forward > 0) {
             interval = forward;
         }
         previous = time;
         beginsAfterStep = false;
-    }
-
-    /** Whether the logger's clock went through a repeated hour without stepping back. */
-    boolean missedStep() {
-        return missedStep;
     }
 }

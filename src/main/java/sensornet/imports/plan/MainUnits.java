@@ -141,13 +141,19 @@ final class MainUnits {
     private void assumeCelsius(ValueColumn column, boolean fileHasSeveralScales) {
         if (fileHasSeveralScales || looksLikeFahrenheit(column) || hasImperialUnits()
                 || TitleWords.MODEL_AND_F.matcher(column.title()).matches()) {
-            findings.ask(OpenQuestion.choice("the temperature has no unit, and may be in Fahrenheit or Celsius",
-                    "give " + ImportOptions.UNIT + " C, F or K", Stream.of("c", "f", "k").map(unit ->
-                            new OpenQuestion.Choice(SHOWN.get(unit), ImportOptions.UNIT, unit.toUpperCase(Locale.ROOT))).toList()));
+            askForScale("the temperature has no unit, and may be in Fahrenheit or Celsius");
+        } else if (options.isForFahrenheitGroup()) {
+            askForScale(Texts.shown(column.title()) + " has no unit, and the group shows temperatures in \u00b0F");
         }
+        findings.assumeCelsius();
         findings.note(Texts.shown(column.title()) + " has no unit and is taken as \u00b0C; if it is in \u00b0F, give "
                 + ImportOptions.UNIT + " F");
         makeMain(column, Quantity.TEMPERATURE, "c", " assumed");
+    }
+
+    private void askForScale(String cause) {
+        findings.ask(OpenQuestion.choice(cause, "give " + ImportOptions.UNIT + " C, F or K", Stream.of("c", "f", "k")
+                .map(unit -> new OpenQuestion.Choice(SHOWN.get(unit), ImportOptions.UNIT, unit.toUpperCase(Locale.ROOT))).toList()));
     }
 
     private static boolean looksLikeFahrenheit(ValueColumn column) {

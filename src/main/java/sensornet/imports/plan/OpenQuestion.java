@@ -1,6 +1,9 @@
 package sensornet.imports.plan;
 
 import java.util.List;
+import sensornet.imports.file.LoneDash;
+import sensornet.imports.file.TextRecord;
+import sensornet.sensor.source.Texts;
 
 /**
  * A question that the user must answer because an imported file is ambiguous or lacks information.
@@ -25,6 +28,14 @@ public record OpenQuestion(String text, String advice, List<Choice> choices, Str
 
     static OpenQuestion zone(String text) {
         return new OpenQuestion(text, "give --time-zone, such as Europe/Berlin, UTC, +01:00 or local", List.of(), ImportOptions.ZONE);
+    }
+
+    static OpenQuestion loneDash(TextRecord line) {
+        String option = ImportOptions.LONE_DASH;
+        return choice("the dash before a number in line " + line.line() + ' ' + Texts.error(String.join(" ", line.cells()))
+                + " may be a minus or punctuation", "give " + option + " minus or " + option + " punctuation",
+                List.of(new Choice("it is a minus", option, LoneDash.MINUS.word()),
+                        new Choice("it is punctuation", option, LoneDash.PUNCTUATION.word())));
     }
 
     /** Whether the question can be answered at an interactive prompt. */

@@ -55,7 +55,10 @@ final class StampedTime implements RowTime {
     private final boolean isZoneGiven;
     /** Whether {@link #zone} also overrides the zone in a timestamp. False for Unix times, which have no zone to override. */
     private final boolean isForced;
+    /** Whether {@code --force-time-zone} was given, which settles any doubt about daylight saving time in autumn. */
+    private final boolean isZoneConfirmed;
     private boolean usesGiven;
+    private boolean hasNotedStep;
     private DayOffset cachedDay = DayOffset.of(ZoneOffset.UTC, 0);
 
     StampedTime(TimeColumns columns, TableSurvey table, ImportOptions options, Instant now, Findings findings) {
@@ -68,7 +71,8 @@ final class StampedTime implements RowTime {
         List<Stamp> stamps = table.sample().stream().map(columns.reader()).filter(Objects::nonNull).toList();
         isDateOnly = stamps.stream().noneMatch(Stamp::hasClock);
         ColumnSurvey dates = columns.columns().get(0);
-        isForced = options.forcedZone().isPresent() && (dates.isDates() || columns.columns().size() > 1);
+        isZoneConfirmed = options.forcedZone().isPresent();
+        isForced = isZoneConfirmed && (dates.isDates() || columns.columns().size() > 1);
         boolean needsZone = isForced || stamps.stream().anyMatch(stamp -> stamp.zone().isEmpty());
         String titles = columns.columns().stream().map(column -> column.title().text()).collect(Collectors.joining(" "));
         TableZone.Chosen chosen = new TableZone(options, sampleTimes(table), needsZone ? findings : new Findings())
@@ -171,11 +175,9 @@ final class StampedTime implements RowTime {
         LocalDateTime time = cachedDay.offset() == null ? local(localNanos) : null;
         ZoneOffsetTransition change = time == null ? null : own.getRules().getTransition(time);
         if (change == null || !hasClock) {
-            boolean missed = clock.missedStep();
-            clock.pass(localNanos);
-            if (!missed && clock.missedStep()) {
-                findings.note("summer time ends before line " + row.line() + ", but the times in the file do not go back"
-                        + ": if the logger uses the same UTC offset all year, give that offset as --time-zone");
+            LocalClock.Step step = clock.pass(localNanos);
+            if (step != LocalClock.Step.AS_EXPECTED) {
+                reportMissedStep(step, own, localNanos, row);
             }
             return time == null ? cachedDay.offset() : own.getRules().getOffset(time);
         }
@@ -190,6 +192,32 @@ final class StampedTime implements RowTime {
                 + ", so the logger did not change to summer time", "give the logger's UTC offset, such as " + option + " "
                 + change.getOffsetBefore(), List.of(change.getOffsetBefore(), change.getOffsetAfter()).stream()
                         .map(offset -> new OpenQuestion.Choice(TableZone.name(offset), option, offset.getId())).toList())));
+    }
+
+    /** Asks if the rows show that the logger ignores daylight saving time. If they only fail to show the opposite, a note is enough. */
+    private void reportMissedStep(LocalClock.Step step, ZoneId own, long localNanos, TextRecord row) throws OpenQuestions {
+        String cause = "summer time ends before line " + row.line() + ", but the times in the file do not go back";
+        if (step == LocalClock.Step.MISSING && own.equals(given.orElse(null)) && !isZoneConfirmed) {
+            Instant dayBefore = local(localNanos).minusDays(1).toInstant(ZoneOffset.UTC);
+            throw new OpenQuestions(List.of(questionAboutAutumn(cause, own, own.getRules().nextTransition(dayBefore))));
+        }
+        if (!hasNotedStep) {
+            hasNotedStep = true;
+            findings.note(cause + ": if the logger uses the same UTC offset all year, give that offset as --time-zone");
+        }
+    }
+
+    private OpenQuestion questionAboutAutumn(String cause, ZoneId own, ZoneOffsetTransition change) {
+        String option = isZoneGiven ? ImportOptions.ZONE : ImportOptions.FORCED_ZONE; // The file's own zone overrides --time-zone.
+        ZoneOffset winter = change.getOffsetAfter();
+        ZoneOffset summer = change.getOffsetBefore();
+        return OpenQuestion.choice(cause + ", so the logger may ignore daylight saving time",
+                "give " + option + ' ' + winter + " if it keeps winter time all year, "
+                        + option + ' ' + summer + " if it keeps summer time, or "
+                        + ImportOptions.FORCED_ZONE + ' ' + own + " if it changes its clock",
+                List.of(new OpenQuestion.Choice("it keeps winter time, " + TableZone.name(winter), option, winter.getId()),
+                        new OpenQuestion.Choice("it keeps summer time, " + TableZone.name(summer), option, summer.getId()),
+                        new OpenQuestion.Choice("it changes its clock", ImportOptions.FORCED_ZONE, own.getId())));
     }
 
     @Override

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import sensornet.imports.cell.Stamp;
 import sensornet.imports.file.LineCount;
+import sensornet.imports.file.Sheet;
 import sensornet.imports.file.TextRecord;
 import sensornet.imports.file.UnreadableFile;
 import sensornet.imports.send.RowSpool;
@@ -37,9 +37,6 @@ final class TableConverter {
     private static final long YEAR_1970 = 0;
     private static final long YEAR_2000 = 946_684_800 * Stamp.SECOND;
     private static final long YEAR_2010 = 1_262_304_000 * Stamp.SECOND;
-    private static final Pattern ENDS_WITH_LONE_DASH = Pattern.compile("(?:.*[:=\\s])?[-\u2212\u2013\u2014]");
-    private static final Pattern LISTED_TEMPERATURE = Pattern.compile("[:=] - \\d[\\d.]*+ ?[\u00b0*]?[CF][,;]");
-    private static final Pattern UNSIGNED = Pattern.compile("\\.?\\d");
 
     /** The reason why a row is not imported. */
     private enum Skip {
@@ -68,13 +65,13 @@ final class TableConverter {
     private final List<ValueColumn> columns;
     private final Map<Owner, RowValues> values = new LinkedHashMap<>();
     private final Map<Skip, LineCount> skipped = new EnumMap<>(Skip.class);
-    private final LineCount ignoredDashes = new LineCount();
+    private final DashCheck dashes;
     private final long now;
     private final boolean isUnsetIn2000;
     private long readings;
 
     /** @param sensor the sensor id for rows that do not name a sensor */
-    TableConverter(TableSurvey table, String sensor, ImportOptions options, Instant now) throws UnreadableFile {
+    TableConverter(TableSurvey table, Sheet sheet, String sensor, ImportOptions options, Instant now) throws UnreadableFile {
         this.table = table;
         this.now = now.getEpochSecond() * Stamp.SECOND;
         table.requireRightWidth(options, findings);
@@ -84,6 +81,7 @@ final class TableConverter {
         isUnsetIn2000 = jumpsFrom2000();
         sensors = new SensorNaming(table, roles, time, sensor, options, findings);
         columns = ValueColumns.plan(table, roles, options, findings);
+        dashes = new DashCheck(table, columns, sheet);
         if (columns.isEmpty() && table.columns().stream().anyMatch(column -> column.title().text().isEmpty() && column.isNumbers())) {
             findings.ask(new OpenQuestion("the columns have no titles", "name them by number, as in --map 2:temperature_c",
                     List.of(), ImportOptions.MAP));
@@ -157,6 +155,7 @@ final class TableConverter {
     }
 
     void convert(TextRecord row, RowSpool spool) throws IOException, OpenQuestions {
+        dashes.askIfInDoubt(row);
         if (table.isTooWide(row)) {
             skip(Skip.TOO_WIDE, row);
             return;
@@ -185,27 +184,9 @@ final class TableConverter {
         }
         if (readings == before) {
             skip(Skip.NO_VALUE, row);
-        } else if (columns.stream().anyMatch(column -> hasIgnoredDash(row, column)) || hasUnreadDash(row)) {
-            ignoredDashes.add(row);
+        } else {
+            dashes.noteIfIgnored(row);
         }
-    }
-
-    /** Returns whether the column has a temperature without a sign in this row, after a dash that may be its minus. */
-    private boolean hasIgnoredDash(TextRecord row, ValueColumn column) {
-        int index = column.column().index();
-        boolean isTemperature = column.main() == Quantity.TEMPERATURE || column.measure().quantity() == Quantity.TEMPERATURE;
-        if (!isTemperature || index == 0) {
-            return false;
-        }
-        // A dash below a title is a missing value. Between spaces, the title may be half of "Freezer Temp", unless its column has numbers.
-        ColumnSurvey before = table.columns().get(index - 1);
-        boolean isOwnColumn = !before.title().text().isEmpty() && (!row.isSplitAtBlanks() || !before.values().isEmpty());
-        return !isOwnColumn && ENDS_WITH_LONE_DASH.matcher(row.cell(index - 1)).matches() && UNSIGNED.matcher(row.cell(index)).lookingAt();
-    }
-
-    /** Finds a dash in a list such as {@code Temperature: - 4.25 C, Humidity: 61 %}, where the comma makes the temperature a text. */
-    private static boolean hasUnreadDash(TextRecord row) {
-        return row.isSplitAtBlanks() && row.cells().contains("-") && LISTED_TEMPERATURE.matcher(String.join(" ", row.cells())).find();
     }
 
     /** Returns the reason to skip a row with this time, or null if the time is acceptable. */
@@ -250,6 +231,10 @@ final class TableConverter {
         skipped.computeIfAbsent(why, key -> new LineCount()).add(row);
     }
 
+    boolean assumesCelsius() {
+        return findings.assumesCelsius();
+    }
+
     long readings() {
         return readings;
     }
@@ -279,8 +264,7 @@ final class TableConverter {
         if (!roles.isOwnFile() && columns.stream().noneMatch(column -> column.main() == Quantity.TEMPERATURE)) {
             notes.add("no column was recognised as the temperature; to choose one, give --map TITLE:temperature");
         }
-        ignoredDashes.sentence("row", "read without the lone dash before a temperature").ifPresent(note -> notes.add(note
-                + "; if the dash is a minus, remove the spaces after it, and undo any earlier import before you import the file again"));
+        dashes.note().ifPresent(notes::add);
         notes.addAll(leftOut());
         notes.addAll(extraNotes);
         return new TablePlan(source, table.allRows(), time.describe(), lines, notes);

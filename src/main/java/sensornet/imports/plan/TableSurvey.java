@@ -2,11 +2,13 @@ package sensornet.imports.plan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sensornet.imports.cell.NumberText;
 import sensornet.imports.cell.Title;
+import sensornet.imports.file.LoneDash;
 import sensornet.imports.file.TableHead;
 import sensornet.imports.file.TextRecord;
 import sensornet.imports.file.UnreadableFile;
@@ -26,6 +28,7 @@ final class TableSurvey {
     /** The table's label and unit columns. Null until the sample is complete. */
     private LabelColumns naming;
     private TextRecord firstTooWide;
+    private TextRecord tooWideWithDash;
     private TextRecord last;
     private TextRecord lastSurveyed;
     private long tooWide;
@@ -49,6 +52,9 @@ final class TableSurvey {
     void add(TextRecord row) throws UnreadableFile {
         if (isTooWide(row)) {
             firstTooWide = tooWide++ == 0 ? row : firstTooWide;
+            if (tooWideWithDash == null && LoneDash.isIn(String.join(" ", row.cells()))) {
+                tooWideWithDash = row;
+            }
             return;
         }
         rows++;
@@ -101,6 +107,11 @@ final class TableSurvey {
                     + head.titles().size()
                     + " titles: give each column a title, or export with semicolons if the numbers have decimal commas");
         }
+    }
+
+    /** Returns the first row that may be too wide only because a sign became a cell of its own. */
+    Optional<TextRecord> tooWideWithDash() {
+        return Optional.ofNullable(tooWideWithDash);
     }
 
     TextRecord firstRow() {

@@ -63,11 +63,15 @@ final class ValueChecks {
 
     /**
      * Checks for extreme temperatures. These may be real, as in a kiln or liquid nitrogen, so they normally get only a note. Asks for a
-     * scale factor when the values are impossible, or when the column seems to measure something ordinary such as room air.
+     * scale factor when the values are impossible, or when the column seems to measure something ordinary such as room air or a freezer.
      */
     private static void temperature(ValueColumn column, boolean isOfAir, Findings findings) {
         double min = column.inMainUnit(column.values().min());
         double max = column.inMainUnit(column.values().max());
+        if (mayBeFreezerInTenths(column)) {
+            ask(column, -COLDEST_AIR, findings);
+            return;
+        }
         boolean isOdd = min > HOTTEST_MILD || max < COLDEST_AIR;
         if (!isOdd) {
             return;
@@ -80,6 +84,13 @@ final class ValueChecks {
             findings.note(values(column) + "; if they are in tenths of a degree,"
                     + " give " + ImportOptions.FACTOR + ' ' + column.handle() + ":0.1");
         }
+    }
+
+    /** The maximum says nothing here, because a thaw raises it. The mean keeps a single stray value from causing a question. */
+    private static boolean mayBeFreezerInTenths(ValueColumn column) {
+        double lowest = column.values().min();
+        boolean isColderThanAir = lowest < 0 && column.inMainUnit(lowest) < COLDEST_AIR; // A low number of kelvins is not in tenths.
+        return column.values().isWhole() && isColderThanAir && column.inMainUnit(column.mean()) < Factors.COLDEST_USUAL;
     }
 
     private static void ask(ValueColumn column, double usualMax, Findings findings) {

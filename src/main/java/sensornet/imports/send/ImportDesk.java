@@ -13,6 +13,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import sensornet.feed.PastReadings;
+import sensornet.internal.quantity.TemperatureScale;
 import sensornet.json.JsonWriter;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookFullException;
@@ -29,12 +30,13 @@ public final class ImportDesk {
     public static final String CHECK = "/import/check";
     public static final String DECLARE = "/import/declare";
     public static final String ROWS = "/import/rows";
+    /** The member with the group's unit of temperatures, in every response to {@link #CHECK}. Release 0.15.0 does not send it. */
+    public static final String UNIT = "unit";
     /** The maximum size of a request body. */
     static final int MAX_BYTES = 512 << 10;
     private static final int MAX_SUMMARY_LENGTH = 500;
     private static final int MAX_LISTED = 50_000;
     private static final int MAX_NAMES = 20_000;
-    private static final String NOT_DONE = "{\"done\":false}";
 
     /** Work that may wait for the group. */
     private interface Step {
@@ -46,6 +48,7 @@ public final class ImportDesk {
     private final KnownReadings known;
     private final ImportedSpans spans;
     private final Supplier<Map<String, String>> names;
+    private final Supplier<TemperatureScale> scale;
     private final long keepForMs;
     private final Duration timeout;
     /** Admits one request at a time, because comparing a batch takes several megabytes of memory. */
@@ -53,16 +56,18 @@ public final class ImportDesk {
 
     /**
      * @param names supplies the user-assigned sensor names, by sensor id
+     * @param scale supplies the unit in which the group shows temperatures
      * @param keepForMs the retention period, or 0 if nothing expires
      * @param timeout how long a request waits for the group
      */
-    public ImportDesk(Submitter submitter, PastReadings past, ImportedSpans spans, Supplier<Map<String, String>> names, long keepForMs,
-            Duration timeout) {
+    public ImportDesk(Submitter submitter, PastReadings past, ImportedSpans spans, Supplier<Map<String, String>> names,
+            Supplier<TemperatureScale> scale, long keepForMs, Duration timeout) {
         this.submitter = submitter;
         this.past = past;
         this.known = new KnownReadings(past, true);
         this.spans = spans;
         this.names = names;
+        this.scale = scale;
         this.keepForMs = keepForMs;
         this.timeout = timeout;
     }
@@ -90,7 +95,7 @@ public final class ImportDesk {
         long began = System.nanoTime();
         try {
             if (!turn.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                return NOT_DONE;
+                return notDone();
             }
             try {
                 return step.run(timeout.minusNanos(System.nanoTime() - began));
@@ -103,19 +108,24 @@ public final class ImportDesk {
         }
     }
 
+    /** The response includes the unit, because the command reads it from its first response and does not retry for it. */
+    private String notDone() {
+        return new JsonWriter().beginObject().member("done", false).member(UNIT, scale.get().name()).endObject().toString();
+    }
+
     /**
      * Compares the batch with the history. The response has one digit per row: the ordinal of its {@link KnownReadings.Match}. For an empty
      * batch, it lists the history's sensors and their names, unless there are too many.
      */
     private String check(ReadingBatch batch, Duration left) throws IOException, InterruptedException {
         if (!submitter.awaitRecord(left)) {
-            return NOT_DONE;
+            return notDone();
         }
         StringBuilder matches = new StringBuilder(batch.size());
         List<KnownReadings.Match> found = known.match(batch);
         found.forEach(match -> matches.append(match.ordinal()));
         JsonWriter answer = new JsonWriter().beginObject().member("done", true).member("matches", matches.toString())
-                .member("keep_for_ms", keepForMs).name("others").beginObject();
+                .member("keep_for_ms", keepForMs).member(UNIT, scale.get().name()).name("others").beginObject();
         OtherRows.count(batch, found, past).forEach((sensor, count) -> answer.member(sensor, count.longValue()));
         answer.endObject();
         if (batch.size() == 0) {

@@ -37,6 +37,7 @@ import sensornet.cli.UsageException;
 import sensornet.feed.CommittedReading;
 import sensornet.imports.send.ImportDesk;
 import sensornet.imports.send.ImportedSpans;
+import sensornet.internal.quantity.TemperatureScale;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
@@ -61,6 +62,7 @@ class ImportCommandTest {
     private ImportedSpans spans;
     private SensorLimit limit;
     private ImportDesk desk;
+    private TemperatureScale scale = TemperatureScale.C;
     private String answers = "";
     /** The peer dies at this request. */
     private int dies = -1;
@@ -104,7 +106,8 @@ class ImportCommandTest {
         spans = ImportedSpans.following(new Confirming(new MemoryLogbooks(() -> 0).host("a")));
         limit = new SensorLimit(Files.createDirectory(directory.resolve("data")), 100, () -> true);
         KnownReadings known = new KnownReadings(record);
-        desk = new ImportDesk(new Submitter(record, limit, known), record, spans, () -> names, KEEP_FOR, Duration.ofMillis(20));
+        desk = new ImportDesk(new Submitter(record, limit, known), record, spans, () -> names, () -> scale, KEEP_FOR,
+                Duration.ofMillis(20));
     }
 
     private String file(String name, String text) throws IOException {
@@ -234,6 +237,27 @@ class ImportCommandTest {
     }
 
     @Test
+    void temperatureWithoutAUnitIsAskedAboutInAFahrenheitGroup() throws IOException, UsageException {
+        scale = TemperatureScale.F;
+        String freezer = file("freezer.csv", "time,temp\n2025-03-14T10:00Z,-4\n");
+        assertHas(assertThrows(UsageException.class, () -> run(freezer)).getMessage(),
+                "'temp' has no unit, and the group shows temperatures in °F: give --temperature-unit C, F or K");
+        assertEquals(List.of(), record.rows());
+        assertHas(run(freezer, "--temperature-unit", "C", "--dry-run"), "°C as given -4 -4");
+        assertHas(run(file("stated.csv", "time,temp (°C)\n2025-03-14T10:00Z,-4\n")), "Recorded 1 row");
+        answers = "2\n";
+        assertThat(run(freezer)).contains("Next time, give --temperature-unit F", "from °F as given -20", "Recorded 1 row");
+    }
+
+    @Test
+    void promptsSettleALoneDashAndALoggerThatIgnoresDaylightSaving() throws IOException, UsageException {
+        String log = file("log.txt", "2025-10-26 01:00 Temp: - 20.5 °C\n2025-10-26 02:00 Temp: - 20.5 °C\n2025-10-26 03:00 Temp: - 9 °C\n");
+        answers = "1\n1\n";
+        assertThat(run(log, "--time-zone", "Europe/Berlin")).contains("Next time, give --lone-dash minus",
+                "Next time, give --time-zone +01:00", "-20.5 -9", "log 2025-10-26T00:00:00Z 2025-10-26T02:00:00Z 3");
+    }
+
+    @Test
     void timeZonePromptDefaultsToTheSystemZone() throws IOException, UsageException {
         answers = "UTC\n";
         assertHas(run(file("open.csv", "time,temp\n2025-03-14 10:00,5\n")),
@@ -260,7 +284,7 @@ class ImportCommandTest {
         String file = minutes("s.csv", 1, 3);
         for (String option : List.of("--map=nothing:temperature", "--map=temp", "--time-zone=Mars", "--sensor=a b", "--every=often",
                 "--no-value=x", "--start=soon", "--temperature-unit=R", "--header=top", "--separator=ab", "--factor=10",
-                "--factor=temp:0", "--factor=nothing:2", "--force-time-zone=Mars")) {
+                "--lone-dash=x", "--factor=temp:0", "--factor=nothing:2", "--force-time-zone=Mars")) {
             assertHas(assertThrows(UsageException.class, () -> run(file, option)).getMessage(), option.substring(0, option.indexOf('=')));
         }
         assertThrows(UsageException.class, () -> run(file, "--day-first", "--month-first"));
