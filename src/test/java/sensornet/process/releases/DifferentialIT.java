@@ -90,7 +90,9 @@ class DifferentialIT {
             if (line.startsWith(">")) {
                 boolean shouldAgree = isSame;
                 checks.add(() -> assertEquals(expected, results, line));
-                checks.add(() -> assertTrue(!line.startsWith("> import") || !byRelease.get(NOW).get(line).rows().isEmpty(), line));
+                // An import that both releases refuse, for example because its file is missing, would compare nothing.
+                boolean hasRows = byRelease.values().stream().anyMatch(outcomes -> !outcomes.get(line).rows().isEmpty());
+                checks.add(() -> assertTrue(!line.startsWith("> import") || hasRows, line));
                 checks.add(() -> assertEquals(shouldAgree, results.isEmpty(), () -> "under the wrong reason: " + line));
             }
             written.addAll(line.startsWith("<") ? List.of() : Stream.concat(Stream.of(line), results.stream()).toList());
@@ -160,10 +162,11 @@ class DifferentialIT {
 
     private static String send(DevicePort port, PeerProcess.Launch launch, String step) {
         List<String> words = List.of(step.split(" "));
-        if (!words.get(0).equals("import")) {
+        if (words.get(0).startsWith("/")) {
             return "" + port.post(words.get(0), step.substring(words.get(0).length() + 1).replace("\\n", "\n"));
         }
-        return "exit " + Jar.runProgram(launch.program(), Stream.concat(Stream.of("import", FILES.resolve(words.get(1)).toString(),
+        String subject = words.get(0).equals("import") ? FILES.resolve(words.get(1)).toString() : words.get(1);
+        return "exit " + Jar.runProgram(launch.program(), Stream.concat(Stream.of(words.get(0), subject,
                 "--peer", port.peer().httpAddress(), "--data-dir", port.peer().dataDir().toString()), words.stream().skip(2))
                 .toArray(String[]::new)).code();
     }
