@@ -12,7 +12,6 @@ import sensornet.sensor.source.Quantity;
 /** Finds lone dashes that may be the minus of a temperature. Once the user has given their meaning, the rows no longer have them. */
 final class DashCheck {
     private static final Pattern ENDS_WITH_LONE_DASH = Pattern.compile("(?:.*[:=\\s])?[-\u2212\u2013\u2014]");
-    private static final Pattern LISTED_TEMPERATURE = Pattern.compile("[:=] - \\d[\\d.]*+ ?[\u00b0*]?[CF][,;]");
     private static final Pattern UNSIGNED = Pattern.compile("\\.?\\d");
 
     private final TableSurvey table;
@@ -28,11 +27,14 @@ final class DashCheck {
         mayHaveLoneDashes = sheet.mayHaveLoneDashes();
     }
 
-    /** Asks about a dash that keeps a line from being a row. This comes before any planning, which would fail without those rows. */
-    static void askAboutLostRows(Sheet sheet, TableSurvey table) throws OpenQuestions {
-        Optional<TextRecord> lost = sheet.mayHaveLoneDashes() ? table.tooWideWithDash() : sheet.ignoredForDash();
-        if (lost.isPresent()) {
-            throw question(lost.get());
+    /** Asks about a dash that hides a row or its labels. Planning would otherwise fail, or ask a question that misses the cause. */
+    static void askBeforePlanning(Sheet sheet, TableSurvey table) throws OpenQuestions {
+        Optional<TextRecord> line = sheet.ignoredForDash();
+        if (sheet.mayHaveLoneDashes()) {
+            line = table.sample().stream().filter(LoneDash::followsLabel).findFirst().or(table::tooWideWithDash);
+        }
+        if (line.isPresent()) {
+            throw question(line.get());
         }
     }
 
@@ -40,8 +42,8 @@ final class DashCheck {
         if (!mayHaveLoneDashes) {
             return;
         }
-        boolean isInList = hasUnreadDash(row) && LoneDash.isIn(String.join(" ", row.cells()));
-        if (isInList || temperatures.stream().anyMatch(index -> hasIgnoredDash(row, index) && LoneDash.precedes(row, index))) {
+        boolean precedesTemperature = temperatures.stream().anyMatch(index -> hasIgnoredDash(row, index) && LoneDash.precedes(row, index));
+        if (precedesTemperature || LoneDash.followsLabel(row)) {
             throw question(row);
         }
     }
@@ -52,7 +54,7 @@ final class DashCheck {
 
     /** Counts a recorded row whose dash is taken for punctuation, because it follows the time or has a separator after it. */
     void noteIfIgnored(TextRecord row) {
-        if (temperatures.stream().anyMatch(index -> hasIgnoredDash(row, index)) || (row.isSplitAtBlanks() && hasUnreadDash(row))) {
+        if (temperatures.stream().anyMatch(index -> hasIgnoredDash(row, index))) {
             ignored.add(row);
         }
     }
@@ -68,10 +70,5 @@ final class DashCheck {
         ColumnSurvey before = table.columns().get(index - 1);
         boolean isOwnColumn = !before.title().text().isEmpty() && (!row.isSplitAtBlanks() || !before.values().isEmpty());
         return !isOwnColumn && ENDS_WITH_LONE_DASH.matcher(row.cell(index - 1)).matches() && UNSIGNED.matcher(row.cell(index)).lookingAt();
-    }
-
-    /** Finds a dash in a list such as {@code Temperature: - 4.25 C, Humidity: 61 %}, where the comma makes the temperature a text. */
-    private static boolean hasUnreadDash(TextRecord row) {
-        return row.cells().contains("-") && LISTED_TEMPERATURE.matcher(String.join(" ", row.cells())).find();
     }
 }

@@ -123,7 +123,7 @@ public final class FilePlanner {
         for (TableSurvey table : survey.tables()) {
             String source = source(survey.sheet(), table.head());
             partialPlan = () -> table.outline(source);
-            DashCheck.askAboutLostRows(survey.sheet(), table);
+            DashCheck.askBeforePlanning(survey.sheet(), table);
             TableConverter converter = new TableConverter(table, survey.sheet(), sensor, options, now);
             partialPlan = () -> converter.plan(source, table.outline(source).notes());
             converter.requireAnswers();
