@@ -17,6 +17,7 @@ final class DayNumbers {
     /** The numbers that a week, a month or a year can end with. */
     private static final Set<Long> LAST_DAYS = Set.of(6L, 7L, 28L, 29L, 30L, 31L, 365L, 366L);
     private static final int MAX_STEP = 3_660;
+    private static final int LONGEST_MONTH = 31;
     /** The longest outage in days across the end of a month or year. A longer one is as likely to be an overlapping export. */
     private static final int MAX_OUTAGE_AT_WRAP = 20;
     private static final Pattern GERMAN_TIME = Pattern.compile("\\w*zeit");
@@ -38,7 +39,7 @@ final class DayNumbers {
         Optional<ColumnSurvey> found = roles.unassigned().stream()
                 .filter(column -> column.title().is(TITLE) && column.isNumbers() && column.greatest() > 1)
                 .filter(column -> column.values().stream().allMatch(ValueSurvey::isWhole))
-                .filter(column -> !isAlsoIdTitle(column) || clock.title().has(GERMAN_TIME))
+                .filter(column -> !isAlsoIdTitle(column) || (clock.title().has(GERMAN_TIME) && column.greatest() <= LONGEST_MONTH))
                 .findFirst();
         found.filter(DayNumbers::isAlsoIdTitle).ifPresent(column -> roles.assign(column, "numbers the days"));
         return found.map(DayNumbers::new);
@@ -80,10 +81,12 @@ final class DayNumbers {
     /** Returns empty if the number and the time of day contradict each other. */
     private Optional<LocalDate> nextDate(long number, LocalDate byClock) {
         long step = number - previousNumber;
-        if (step > 0) {
-            return step > MAX_STEP ? Optional.empty() : Optional.of(previousDate.plusDays(step));
-        }
         long midnights = ChronoUnit.DAYS.between(previousDate, byClock);
+        if (step > 0) {
+            // A count that is no calendar day, such as an uptime, also grows at noon.
+            boolean mayBeAnAge = field == null && step == 1 && midnights == 0;
+            return step > MAX_STEP || mayBeAnAge ? Optional.empty() : Optional.of(previousDate.plusDays(step));
+        }
         if (step == 0) {
             // A number that stays the same at midnight is no calendar day, so it must not have moved any date.
             return midnights > 0 && hasMovedDate ? Optional.empty() : Optional.of(byClock);
@@ -98,10 +101,11 @@ final class DayNumbers {
 
     private OpenQuestions mismatch(TextRecord row) {
         String asValue = (column.index() + 1) + ":day";
+        String asSensor = isAlsoIdTitle(column) ? ", or " + ImportOptions.MAP + ' ' + (column.index() + 1) + ":sensor if it is an id" : "";
         return new OpenQuestions(List.of(OpenQuestion.choice(
                 "the number in column " + column.shown() + " does not fit the time of day in line " + row.line(),
                 "import the rows from that line on as a second file with its own " + ImportOptions.START
-                        + ", or give " + ImportOptions.MAP + ' ' + asValue + " to count the days by the times alone",
+                        + ", or give " + ImportOptions.MAP + ' ' + asValue + " to count the days by the times alone" + asSensor,
                 List.of(new OpenQuestion.Choice("count the days by the times alone", ImportOptions.MAP, asValue)))));
     }
 }
