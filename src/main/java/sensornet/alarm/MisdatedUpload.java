@@ -17,7 +17,7 @@ record MisdatedUpload(Sample first, long from, Sample latest, long endedAt) {
     }
 
     /** Returns whether the row is dated by its arrival, although its timestamp is far from that. */
-    static boolean isMisdated(Sample row, Now now) {
+    static boolean mayInclude(Sample row, Now now) {
         boolean isDatedByArrival = row.arrived() - row.heard() <= SensorClock.PUNCTUAL_MS;
         return isDatedByArrival && Math.abs(now.wall() - row.time()) >= SensorClock.LARGE_OFFSET_MS;
     }

@@ -38,7 +38,7 @@ final class ReportedExcursions {
             return overlaps && !hasGrown && !isBeyondTheOtherLimit(by, excursion);
         }
 
-        /** The excursion that raised the alarm never is, even if the alarm's worst value came later, from the other limit. */
+        /** Returns false for the excursion that raised the alarm, even if the alarm's worst value came later, from the other limit. */
         private boolean isBeyondTheOtherLimit(Rule by, Excursion excursion) {
             return excursion.first().time() > from && by.condition() instanceof Condition.Limits limits && limits.isBad(worst)
                     && (worst > limits.high()) != (excursion.worst() > limits.high());

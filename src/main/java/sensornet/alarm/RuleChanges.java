@@ -119,8 +119,9 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
         return fahrenheit;
     }
 
+    /** A {@code silent} rule is exempt, because it also lifts the automatic silence limit during its hours. */
     private void checkHours(Rule rule) throws RuleException {
-        if (rule.due(now.steady(), rule.forMs(), now) == Now.NEVER) {
+        if (rule.kind() != Alarm.Kind.SILENT && rule.due(now.steady(), rule.forMs(), now) == Now.NEVER) {
             throw new RuleException("the rule '" + rule.text() + "' could never raise an alarm, because its delay (\"for\") does not fit"
                     + " into its hours (\"during\"): shorten the delay, or extend the hours");
         }

@@ -11,7 +11,7 @@ import sensornet.feed.Arrival.Kind;
  * back, or after one reading dated next year. So the newest timestamp wins, with these exceptions:
  * <ul>
  * <li>A timestamp in the future does not make readings dated now or later count as old.
- * <li>A timestamp from a clock that was reset to 1970 or 2000 counts like one in the future: its reading is dated by its arrival.
+ * <li>A timestamp from a clock that was reset to 1970 or 2000 counts like one in the future, unless correct ones have just arrived.
  * <li>Timestamps that advance as fast as this host's clock are live, even if wrong. In an import or backlog, they advance much faster.
  * <li>Readings that keep arriving while their timestamps barely advance are also live, because the sensor's clock has stopped.
  * </ul>
@@ -57,6 +57,8 @@ public final class SensorClock {
     private int slowSteps;
     /** The latest timestamp in the current burst of misdated readings. */
     private long latestMisdated = NONE;
+    /** The arrival time of the last reading that was not misdated. */
+    private long plausibleArrival = NONE;
 
     /**
      * Classifies the next reading, and updates the estimate of the sensor's clock error.
@@ -83,6 +85,7 @@ public final class SensorClock {
         if (isMisdated(time + behindMs, now)) {
             return byArrival(time, now);
         }
+        plausibleArrival = now;
         long heard = Math.min(now, time + behindMs);
         greatestDelay = Math.max(now - heard, now - lastArrival < MIN_OBSERVATION_MS ? greatestDelay : 0);
         lastArrival = now;
@@ -113,13 +116,17 @@ public final class SensorClock {
         return LongStream.of(0, YEAR_2000).anyMatch(reset -> time >= reset - DAY_MS && time < reset + YEAR_MS);
     }
 
-    /** Within an upload, the latest timestamp wins, since a data logger may send its newest row first. */
+    /**
+     * Within an upload, the latest timestamp wins, since a data logger may send its newest row first. Rows of a reset clock are old if they
+     * follow correctly dated ones: a device that has just set its clock sends its current value, and then its backlog.
+     */
     private Arrival byArrival(long time, long now) {
         boolean isInBurst = now - lastArrival < MIN_OBSERVATION_MS;
         boolean isOlder = isInBurst && time < latestMisdated && latestMisdated - time <= MAX_UPLOAD_MS;
         latestMisdated = isOlder ? latestMisdated : time;
         lastArrival = now;
-        return new Arrival(isOlder ? Kind.OLD : Kind.LIVE, now);
+        boolean isBacklog = time + behindMs < now && plausibleArrival > now - LARGE_OFFSET_MS;
+        return new Arrival(isOlder || isBacklog ? Kind.OLD : Kind.LIVE, now);
     }
 
     /** Prevents the next reading from counting as the end of a backlog that began with the earlier ones, however soon it arrives. */

@@ -165,9 +165,10 @@ class AlarmDeskTest {
         assertThat(assertThrows(RuleException.class, () -> g.add(unfit))).hasMessageContaining("shorten the delay");
         g.add("freezer above -15 for 3h during 22:00-02:00 UTC");
         g.add("freezer above -15 for 30h during Sat,Sun UTC");
+        g.add("freezer silent for 12h during 20:00-06:00 UTC");
         g.member("c").logbook.append("anna", Edit.put(AlarmBook.RULE, unfit, Map.of()));
         g.settle();
-        assertThat(rules()).hasSize(3).contains(unfit);
+        assertThat(rules()).hasSize(4).contains(unfit);
     }
 
     @Test

@@ -8,6 +8,7 @@ import static sensornet.alarm.AlarmGroup.SECOND;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -103,6 +104,29 @@ class HiddenExcursionTest extends FreezerScenario {
         }
         g.run(MINUTE);
         assertThat(raised()).noneMatch(message -> message.contains("above"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void resetBacklogAfterCorrectReadingsNeitherDelaysNorClearsAnAlarm(int rows) throws RuleException {
+        watch("freezer above -15 for 15m");
+        g.reports("freezer", -5);
+        g.run(10 * MINUTE);
+        uploadFrom(0, Order.OLDEST_FIRST, false, Arrays.copyOf(new double[] {-20, -20, -20}, rows));
+        g.run(5 * MINUTE + SECOND);
+        assertSentStates("raised");
+        uploadFrom(YEAR_2000, Order.OLDEST_FIRST, false, Arrays.copyOf(new double[] {-20, -20, -20}, rows));
+        g.run(30 * MINUTE);
+        assertNothingSent();
+    }
+
+    @Test
+    void thawInAResetBacklogAfterCorrectReadingsAlarms() throws RuleException {
+        watch("freezer above -15 for 15m");
+        g.run(2 * HOUR);
+        uploadFrom(YEAR_2000, Order.OLDEST_FIRST, false, THAW);
+        g.run(MINUTE);
+        assertSentStates("raised", "cleared");
     }
 
     @Test
