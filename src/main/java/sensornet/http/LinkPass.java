@@ -3,6 +3,7 @@ package sensornet.http;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 import sensornet.logbook.Logbook;
@@ -33,14 +34,28 @@ record LinkPass(NamedLink link, boolean allowsChanges, Logbook logbook) {
 
     /** Breaks the response off if the link is revoked while it is being sent. A stream of readings would otherwise never end. */
     void endWithLink(HttpExchange exchange) {
-        exchange.setStreams(null, new FilterOutputStream(exchange.getResponseBody()) {
-            @Override
-            public void write(byte[] bytes, int offset, int length) throws IOException {
-                if (logbook.get(NamedLink.KIND, link.salt()).isEmpty()) {
-                    throw new IOException("the link for " + link.name() + " was revoked");
-                }
-                out.write(bytes, offset, length);
+        exchange.setStreams(null, new Body(exchange.getResponseBody(), this));
+    }
+
+    /** Returns whether the response goes to the holder of a named link. An exchange's attributes cannot say so, as they are shared. */
+    static boolean hasOpened(HttpExchange exchange) {
+        return exchange.getResponseBody() instanceof Body;
+    }
+
+    private static final class Body extends FilterOutputStream {
+        private final LinkPass pass;
+
+        Body(OutputStream out, LinkPass pass) {
+            super(out);
+            this.pass = pass;
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            if (pass.logbook.get(NamedLink.KIND, pass.link.salt()).isEmpty()) {
+                throw new IOException("the link for " + pass.link.name() + " was revoked");
             }
-        });
+            out.write(bytes, offset, length);
+        }
     }
 }

@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import sensornet.alarm.Notice;
 import sensornet.internal.past.Past;
@@ -48,10 +49,11 @@ public final class LogbookHandler implements HttpHandler {
         if (last > MAX_LAST) {
             throw query.refuse("last", "at most " + MAX_LAST);
         }
+        Function<LogbookEvent, String> keyOf = LinkPass.hasOpened(exchange) ? LogbookHandler::keyWithoutSalt : LogbookEvent::key;
         questions.ask(exchange, () -> {
             if (Answers.begin(exchange, "application/json")) {
                 try (Writer out = new BufferedWriter(new OutputStreamWriter(exchange.getResponseBody(), StandardCharsets.UTF_8))) {
-                    write(wanted, (int) last, out);
+                    write(wanted, (int) last, keyOf, out);
                 }
             }
         });
@@ -64,7 +66,7 @@ public final class LogbookHandler implements HttpHandler {
     }
 
     /** Writes the events as a JSON array, left unclosed on failure. Each event is held back until it is known whether a comma follows. */
-    private void write(Predicate<LogbookEvent> wanted, int last, Writer out) throws IOException {
+    private void write(Predicate<LogbookEvent> wanted, int last, Function<LogbookEvent, String> keyOf, Writer out) throws IOException {
         Deque<LogbookEvent> held = new ArrayDeque<>();
         out.write("[\n");
         try {
@@ -76,13 +78,13 @@ public final class LogbookHandler implements HttpHandler {
                         held.add(event);
                     }
                     if (held.size() > 1) {
-                        writeLine(held.remove(), true, out);
+                        writeLine(held.remove(), keyOf, true, out);
                     }
                     return true;
                 });
             }
             while (!held.isEmpty()) {
-                writeLine(held.remove(), !held.isEmpty(), out);
+                writeLine(held.remove(), keyOf, !held.isEmpty(), out);
             }
         } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage(), e);
@@ -90,16 +92,16 @@ public final class LogbookHandler implements HttpHandler {
         out.write("]\n");
     }
 
-    /** A person's key is her salt. Together with the owner's topic it would give her topic, so readers get only a digest. */
-    private static String shownKey(LogbookEvent event) {
+    /** A person's key is her salt. Together with the owner's topic it would give her topic, so a colleague gets only a digest. */
+    private static String keyWithoutSalt(LogbookEvent event) {
         return KEYED_BY_SALT.contains(event.kind()) ? Notice.digest(event.key()) : event.key();
     }
 
-    private static void writeLine(LogbookEvent event, boolean more, Writer out) {
+    private static void writeLine(LogbookEvent event, Function<LogbookEvent, String> keyOf, boolean more, Writer out) {
         JsonWriter json = new JsonWriter().beginObject().member("id", event.id().toString())
                 .member("time", Instant.ofEpochMilli(event.timeMs()).toString()).member("host", event.host())
                 .member("author", event.author()).member("action", event.action().name().toLowerCase(Locale.ROOT))
-                .member("kind", event.kind()).member("key", shownKey(event)).name("fields").beginObject();
+                .member("kind", event.kind()).member("key", keyOf.apply(event)).name("fields").beginObject();
         event.fields().forEach(json::member);
         try {
             out.write(json.endObject().endObject() + (more ? ",\n" : "\n"));
