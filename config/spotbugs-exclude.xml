@@ -98,6 +98,11 @@
     <Class name="sensornet.cli.setup.ServicePaths"/>
     <Bug pattern="DMI_HARDCODED_ABSOLUTE_FILENAME"/>
   </Match>
+  <!-- The root under which the package's units are; a test has its own. -->
+  <Match>
+    <Class name="sensornet.cli.setup.UpgradeCheck"/>
+    <Bug pattern="DMI_HARDCODED_ABSOLUTE_FILENAME"/>
+  </Match>
   <!-- Where the Debian package keeps its data and its options. -->
   <Match>
     <Or><Class name="sensornet.cli.ChangeOptions"/><Class name="sensornet.cli.setup.SystemService"/><Class name="sensornet.PeerHealth"/></Or>

@@ -60,6 +60,11 @@ class AlarmPromisesTest {
     }
 
     @Test
+    void thawFromBeforeAPowerFailureKeepsItsTimeOnAHostWithoutAClockBattery() {
+        HostFaultRun.check(770_014);
+    }
+
+    @Test
     void alarmAfterASnoozeMayBeRaisedAgainIfItsHostFailsInThatInstant() {
         new AlarmRun(1_650_173).run();
     }
