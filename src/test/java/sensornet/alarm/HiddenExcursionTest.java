@@ -159,7 +159,7 @@ class HiddenExcursionTest extends FreezerScenario {
         g.run(MINUTE);
         assertSentStates("raised", "raised");
         g.reports("freezer", -20);
-        g.run(3 * MINUTE);
+        g.run(20 * MINUTE);
         g.reports("freezer", -5);
         g.news();
         g.merge("a", "b", "c");
