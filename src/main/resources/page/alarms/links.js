@@ -40,7 +40,7 @@ function add() {
 /** @param {string} name */
 function revoke(name) {
   form({title: `Revoke the link for ${name}`, action: 'Revoke',
-    about: `The link then stops working. A read-only link that ${name} also has keeps working, and notifications are not affected.`,
+    about: `This link then stops working. If ${name} also has the read-only link, that keeps working. Notifications are not affected.`,
     send: () => commit('links/remove', {name})});
 }
 
