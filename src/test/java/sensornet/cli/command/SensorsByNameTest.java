@@ -151,7 +151,7 @@ class SensorsByNameTest {
         assertThat(run(new AlarmCommand(), "list")).contains("without a rule: Freezer 4, Freezer 5");
         assertThat(run(new AlarmCommand(), "try", "* above -15")).contains("  Freezer 4  ");
         run(new AlarmCommand(), "add", "* above -15");
-        Await.until("it has rung", () -> peer.get("/alarms/history").contains("p4"));
+        Await.until("the alarm is raised", () -> peer.get("/alarms/history").contains("\"state\":\"raised\""));
         assertThat(run(new AlarmCommand(), "history")).contains("  Freezer 4  ");
         run(new AlarmCommand(), "snooze", "p5", "1h");
         assertThat(peer.get("/findings")).contains("snooze \\\"Freezer 5\\\" 0");
