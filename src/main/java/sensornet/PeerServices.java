@@ -21,6 +21,7 @@ import sensornet.http.ExportRoutes;
 import sensornet.http.HttpFront;
 import sensornet.http.PeerPages;
 import sensornet.imports.undo.UndoneRows;
+import sensornet.internal.choice.FirstChoices;
 import sensornet.internal.past.Stint;
 import sensornet.internal.timeline.SensorTimeline;
 import sensornet.listen.Listeners;
@@ -113,6 +114,13 @@ final class PeerServices implements AutoCloseable {
                 shownRows.onView(group.journal().tagFirst());
             }
         });
+    }
+
+    /** Lets this peer's sources separate two probes that share an id. Call this before {@link #start}. */
+    void splitIdsWith(FirstChoices choices) {
+        PeerSplits splits = new PeerSplits(choices, catalog, currentValues, limit, health::isMonitored);
+        splits.start(logbook, config.sensing().sensors());
+        feed.add(splits);
     }
 
     CaughtUp caughtUp() {

@@ -66,7 +66,7 @@ final class AlarmBook {
     /** The stored metadata of each monitored sensor, by sensor id. */
     final LogbookTable<SensorMetadata> metadata = new LogbookTable<>("alarm.sensor", SensorMetadata::of);
     /** Each host's latest recorded startup, by host id. */
-    final LogbookTable<HostStart> starts = new LogbookTable<>("alarm.start", HostStart::of);
+    final LogbookTable<HostStart> starts = new LogbookTable<>(HostStart.KIND, HostStart::of);
     /** The outages (periods in which no host ran) whose notification is being delayed, keyed by the delaying host and the alarm's id. */
     final LogbookTable<Outage> outages = new LogbookTable<>("alarm.outage", Outage::of);
     /** One entry for each recent grace period that silent sensors were given after a restart. See {@link RestartWait}. */

@@ -13,6 +13,7 @@ import sensornet.logbook.LogbookEvent;
  * @param firstClock the logical clock of this startup's first entry, which a rewritten entry keeps
  */
 record HostStart(String sensor, long time, long upMs, long firstClock) {
+    static final String KIND = "alarm.start";
     static final String FIRST_CLOCK = "first";
 
     static Optional<HostStart> of(LogbookEvent event) {

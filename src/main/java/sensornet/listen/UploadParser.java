@@ -92,11 +92,14 @@ final class UploadParser {
      */
     synchronized Upload text(String sensor, byte[] body) {
         boolean keepsValues = settings.options().all().stream().allMatch(option -> option.key() == OptionKey.SHARED)
-                && settings.options().calibrated().await().isEmpty();
+                && settings.options().calibrated().await().isEmpty() && !settings.options().choices().clashes().mayChangeIds();
         Upload plain = keepsValues ? PlainLines.read(sensor, body) : null;
         if (plain != null && sensor != null && plain.size() > 0) {
             // All lines have the same id, so parsing the first is enough for OverriddenIds to compare it with other requests.
-            fullText(sensor, Arrays.copyOf(body, Scan.indexOf(body, 0, body.length, (byte) '\n')));
+            Upload first = fullText(sensor, Arrays.copyOf(body, Scan.indexOf(body, 0, body.length, (byte) '\n')));
+            if (!first.sensor(0).equals(sensor)) {
+                return fullText(sensor, body); // This probe has its own id.
+            }
         }
         return plain != null ? plain : fullText(sensor, body);
     }

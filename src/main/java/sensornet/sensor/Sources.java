@@ -119,6 +119,7 @@ final class Sources {
 
     private static PolledSource.Poll mock(SourceSetup setup) {
         MockSource mock = new MockSource(setup.former().own(setup.sensor()));
-        return now -> mock.read(now).stream().map(reading -> reading.calibrated(setup.options().calibrated())).toList();
+        return now -> mock.read(now).stream().map(reading -> setup.options().underOwnId(reading, setup.sensor()))
+                .map(reading -> reading.calibrated(setup.options().calibrated())).toList();
     }
 }

@@ -32,6 +32,8 @@ const BUTTON_REMEDIES = new Map([
   ['calibration_due', 'have it calibrated, and record the calibration (press ⋯ on its tile, then “More”)'],
   ['calibration_overdue', 'have it calibrated, and record the calibration (press ⋯ on its tile, then “More”)'],
   ['probe_missing', 'repair the probe, give a replacement the same name, or open the sensor and press “Separate” under Probes'],
+  ['probe_split', 'if they measure different things, open the sensor, press “Separate” beside the new id, and give it a name and a limit; '
+    + 'otherwise confirm the name with “Rename”'],
   ['probe_unwatched', 'if so, give the new probe the old probe’s name under ⋯ on its tile; otherwise give it a rule, or hide it'],
 ]);
 

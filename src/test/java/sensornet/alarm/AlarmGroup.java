@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import sensornet.feed.CommittedReading;
@@ -49,6 +50,8 @@ final class AlarmGroup {
     double quotaLeft = 1;
     /** Is told of each request that arrives. */
     Consumer<Delivery.Send> onArrival = send -> { };
+    /** Gets each reading that reaches a running host, with that host's id. */
+    BiConsumer<String, CommittedReading> onReading = (host, reading) -> { };
     final List<Notice> received = new ArrayList<>();
     final List<Delivery.Send> sends = new ArrayList<>();
     List<ChannelSpec> channels = List.of(ChannelSpec.of("ops", ChannelSpec.Kind.WEBHOOK, 0));
@@ -167,6 +170,7 @@ final class AlarmGroup {
                     CommittedReading reading = record.add(host, sensor, at, quantity, value);
                     if (running.containsKey(id) && !imported.contains(sensor, at)) {
                         member(id).take(reading);
+                        onReading.accept(id, reading);
                     }
                 };
                 if (view.contains(id) || (recordsWhileOff && !running.containsKey(id))) {

@@ -76,7 +76,6 @@ class SharedPathTest {
         assertEquals(1, choices.doubts().size());
         String remedy = choices.doubts().get(0).remedy();
         assertTrue(remedy.contains(" fz:drop=" + keys + " "), remedy);
-        assertEquals(!post(null, format.formatted(1)).equals(post(null, format.formatted(2))), remedy.contains("send them to /in,"));
         restart("fz:drop=" + keys);
         postRounds(9, format.formatted(1), format.formatted(2));
         assertFalse(hasFinding());

@@ -2,6 +2,7 @@ package sensornet.sensor.guard;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 import sensornet.internal.calibration.Calibration;
@@ -51,8 +52,10 @@ public final class Gate {
     }
 
     /** @param isCopy whether it is a row of a peer, which has had its calibration where it was taken */
-    public Reading pass(Reading r, boolean isCopy) {
-        Offset offset = options.calibrated().await().get(r.sensor());
+    public Reading pass(Reading reported, boolean isCopy) {
+        Map<String, Offset> offsets = options.calibrated().await(); // At startup, this also awaits the ids in the group's logbook.
+        Reading r = isCopy ? reported : options.underOwnId(reported, own);
+        Offset offset = offsets.get(r.sensor());
         BigDecimal inForce = offset == null ? null : offset.of(Calibration.MAIN_COLUMN);
         SortedMap<String, String> further = isCopy ? r.further() : options.calibrated().corrected(r.sensor(), r.further());
         BigDecimal calibrated = isCopy && inForce != null ? BigDecimal.ZERO : inForce;

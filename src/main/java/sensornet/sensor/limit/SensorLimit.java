@@ -160,6 +160,11 @@ public final class SensorLimit {
         return verdict;
     }
 
+    /** Returns whether readings of this id would be recorded. If so, a new id takes its place among the sensors. */
+    public boolean admit(String sensor) {
+        return !rules.get().stopped.test(sensor) && admissions.admit(sensor, false) == Admissions.Verdict.ADMITTED;
+    }
+
     /** Returns the numbers of readings refused since startup, keyed by counter name. */
     public Map<String, Long> counters() {
         return Map.of("readings_over_max_sensors", overLimit.get(), "readings_of_stopped_sensors", stopped.get());

@@ -80,7 +80,7 @@ public record SensorOptions(List<SensorOption> all, TemperatureOffsets calibrate
         Map<String, String> names = new HashMap<>();
         Set<String> only = new HashSet<>();
         Set<String> dropped = new HashSet<>();
-        for (String id : new LinkedHashSet<>(List.of("", own, reported))) {
+        for (String id : new LinkedHashSet<>(List.of("", own, choices.splits().original(reported), reported))) {
             for (SensorOption option : all) {
                 if (option.sensor().equals(id)) {
                     switch (option.key()) {
@@ -102,6 +102,12 @@ public record SensorOptions(List<SensorOption> all, TemperatureOffsets calibrate
         return Boolean.parseBoolean(value(reported, own, OptionKey.SHARED));
     }
 
+    /** Returns the reading under this host's own id for it, if another host records a different probe under the reported id. */
+    public Reading underOwnId(Reading reading, String own) {
+        boolean staysAsItIs = !choices.clashes().mayChangeIds() || isShared(reading.sensor(), own);
+        return staysAsItIs ? reading : reading.withSensor(choices.clashes().idOf(reading.sensor(), own));
+    }
+
     /** Equal on two hosts if their options make the same readings of that sensor's lines. */
     public String checksum(String reported, String own) {
         FieldRules rules = fieldRules(reported, own);
@@ -120,7 +126,7 @@ public record SensorOptions(List<SensorOption> all, TemperatureOffsets calibrate
     }
 
     private String value(String reported, String own, OptionKey key) {
-        for (String id : new String[]{reported, own, ""}) {
+        for (String id : new String[]{reported, choices.splits().original(reported), own, ""}) {
             for (int i = all.size() - 1; i >= 0; i--) {
                 SensorOption option = all.get(i);
                 if (option.key() == key && option.sensor().equals(id)) {

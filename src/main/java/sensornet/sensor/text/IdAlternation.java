@@ -1,6 +1,8 @@
 package sensornet.sensor.text;
 
 import java.time.OffsetDateTime;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -12,7 +14,7 @@ import sensornet.sensor.source.Reading;
  * numbers of messages and rows do return when they restart, but they count up. Thread-safe.
  */
 final class IdAlternation {
-    private static final int MAX_IDS = 32;
+    static final int MAX_IDS = 32;
     /** How often two ids must each take over the column. A spare probe that is swapped in and out stays below this. */
     private static final int MIN_TAKEOVERS = 3;
     /** A cycle of at most this many consecutive numbers is more likely a board's probes than a counter. */
@@ -72,6 +74,11 @@ final class IdAlternation {
             lastAlternation = current;
         }
         return alternates;
+    }
+
+    /** Returns the two ids that came last, in alphabetical order. */
+    synchronized List<String> latestTwo() {
+        return sightings.keySet().stream().sorted(Comparator.comparingLong(id -> -sightings.get(id).position)).limit(2).sorted().toList();
     }
 
     synchronized boolean isOngoing(long nowMs) {

@@ -391,7 +391,7 @@ final class NamedFields {
         Reading reading = quantities.reading(id, time, isExact || isOfPeer ? values : withoutCodes(id, values), wanted, line);
         unmatched.check(id, values, reading, wanted);
         if (overridden != null && reading != null) {
-            overridden.note(reading, values, named, wanted);
+            reading = overridden.assign(reading, values, wanted);
         }
         omissions.endLine();
         return reading == null || wanted.dedup() != null && repeats.isRepeat(reading, wanted.dedup()) ? null : reading;

@@ -57,6 +57,8 @@ final class StdinParser implements LinePump.Lines {
     private static final int LOOK_AHEAD = 32;
 
     private final Clock clock;
+    private final String own;
+    private final SensorOptions options;
     private final TemperatureOffsets offsets;
     private final NamedFields fields;
     private final Remarks remarks;
@@ -80,6 +82,8 @@ final class StdinParser implements LinePump.Lines {
         this.remarks = remarks;
         this.isStdin = needsId;
         this.clock = clock;
+        this.own = own;
+        this.options = options;
         this.offsets = options.calibrated();
         this.fields = new NamedFields(own, needsId, options, () -> new String(now(), StandardCharsets.US_ASCII), remarks, former);
         this.csv = new CsvLines(remarks, needsId);
@@ -88,7 +92,8 @@ final class StdinParser implements LinePump.Lines {
 
     @Override
     public boolean parse(byte[] line, int from, int to, PayloadBuffer out) {
-        return !isCalibrated(line, from, to) && takesAll && fast(line, from, to, out) || careful(line, from, to, out);
+        boolean mayCopy = !isCalibrated(line, from, to) && takesAll && !options.choices().clashes().mayChangeIds();
+        return mayCopy && fast(line, from, to, out) || careful(line, from, to, out);
     }
 
     /** Whether the line begins with the id of a sensor that has an offset. Every line that can be copied begins with its id. */
@@ -202,7 +207,7 @@ final class StdinParser implements LinePump.Lines {
 
     private boolean add(Reading reading, PayloadBuffer out) {
         if (reading != null) {
-            out.next().add((wasCopy() ? reading : reading.calibrated(offsets)).payload());
+            out.next().add((wasCopy() ? reading : options.underOwnId(reading, own).calibrated(offsets)).payload());
         }
         return reading != null;
     }

@@ -1,0 +1,74 @@
+package sensornet;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import sensornet.alarm.AlarmRecords;
+import sensornet.catalog.CatalogDesk;
+import sensornet.catalog.LiveCatalog;
+import sensornet.feed.Arrival;
+import sensornet.feed.CommittedReading;
+import sensornet.feed.Follower;
+import sensornet.internal.choice.FirstChoices;
+import sensornet.internal.choice.HostClashes;
+import sensornet.internal.choice.Splits;
+import sensornet.listen.ListenSettings;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.query.SensorTable;
+import sensornet.sensor.SensorSpec;
+import sensornet.sensor.limit.SensorLimit;
+import sensornet.sensor.text.MeasuredColumns;
+import sensornet.shared.threads.PeerSharing;
+
+/** Connects the detection of two probes under one id to this peer's feed and catalog. */
+record PeerSplits(FirstChoices choices, LiveCatalog catalog, SensorTable recorded, SensorLimit limit, Predicate<String> isMonitored)
+        implements Follower, Splits.Naming {
+
+    void start(Logbook logbook, List<SensorSpec> sensors) {
+        String self = logbook.roster().self();
+        Set<String> listeners = sensors.stream().filter(ListenSettings::isListener).map(SensorSpec::id).collect(Collectors.toSet());
+        Comparator<String> byStartup = AlarmRecords.byStartup(logbook);
+        choices.splits().follow(logbook, this, sensors.stream().map(SensorSpec::id).collect(Collectors.toSet()));
+        choices.clashes().start(new HostClashes.Host(self, listeners, host -> byStartup.compare(host, self) < 0, PeerSharing::now));
+    }
+
+    @Override
+    public void reading(CommittedReading reading, Arrival arrival) {
+        // Old rows count too, because the rows of a host whose clock is behind look old.
+        if (arrival.kind() != Arrival.Kind.IMPORTED && !reading.origin().isEmpty()) {
+            choices.clashes().add(reading.sensor(), reading.host(), reading.millis(), () -> valuesToCompare(reading));
+        }
+    }
+
+    private static Map<String, Double> valuesToCompare(CommittedReading reading) {
+        List<String> columns = reading.values().stream().map(CommittedReading.Value::quantity).toList();
+        return MeasuredColumns.toCompareBetweenHosts(columns).stream().collect(Collectors.toMap(column -> column, reading::number));
+    }
+
+    @Override
+    public void rewoundTo(long sequence) {
+    }
+
+    @Override
+    public void expiredUpTo(long sequence) {
+    }
+
+    @Override
+    public boolean isWanted(String sensor) {
+        return !catalog.isStopped(sensor) && (!catalog.isHidden(sensor) || isMonitored.test(sensor));
+    }
+
+    @Override
+    public boolean isAvailable(String id) {
+        return !recorded.contains(id) && !catalog.isName(id) && limit.admit(id);
+    }
+
+    @Override
+    public List<Edit> join(String id, String original) {
+        return new CatalogDesk(catalog.get(), Set.of(id, original)).name(id, catalog.name(original)).edits();
+    }
+}

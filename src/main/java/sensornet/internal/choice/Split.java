@@ -1,0 +1,58 @@
+package sensornet.internal.choice;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import sensornet.logbook.Edit;
+import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
+import sensornet.payload.Ids;
+
+/**
+ * A logbook entry which says that one of two probes that shared an id now has its own.
+ *
+ * @param original the id that both probes had
+ * @param source the source that has left that id
+ * @param keeper the source that keeps it
+ * @param id the new id of {@code source}
+ */
+public record Split(String original, Source source, Source keeper, String id) {
+    public static final String KIND = "split";
+
+    /** Tells two probes apart: by a field of their messages, or by their hosts if {@code field} is empty. */
+    public record Source(String field, String value) {
+        public static Source host(String host) {
+            return new Source("", host);
+        }
+
+        /** Returns a phrase such as "host lab2" or "the probe with mac a4c138". */
+        public String label() {
+            return (field.isEmpty() ? "host " : "the probe with " + field + ' ') + value;
+        }
+
+        String key(String sensor) {
+            return sensor + ' ' + field + '=' + value;
+        }
+    }
+
+    /** Returns the current splits, oldest first. */
+    public static List<Split> all(Logbook logbook) {
+        return logbook.all(KIND).stream().flatMap(event -> of(event).stream()).toList();
+    }
+
+    /** Parses a logbook event. Returns empty if it is not a valid split. */
+    public static Optional<Split> of(LogbookEvent event) {
+        Split split = new Split(event.field("original"), new Source(event.field("field"), event.field("value")),
+                new Source(event.field("keeper_field"), event.field("keeper_value")), event.field("id"));
+        return Ids.isId(split.original) && Ids.isId(split.id) ? Optional.of(split) : Optional.empty();
+    }
+
+    Edit edit() {
+        return Edit.put(KIND, source.key(original), Map.of("original", original, "id", id, "field", source.field, "value", source.value,
+                "keeper_field", keeper.field, "keeper_value", keeper.value, Edit.SUMMARY, summary()));
+    }
+
+    public String summary() {
+        return original + " came from two probes: " + keeper.label() + " keeps that id, and " + source.label() + " now has " + id;
+    }
+}
