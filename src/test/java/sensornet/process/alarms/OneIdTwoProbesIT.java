@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.Needs;
 import sensornet.process.Await;
+import sensornet.process.Browser;
 import sensornet.process.DevicePort;
 import sensornet.process.Jar;
 import sensornet.process.PeerHttp;
@@ -120,6 +121,26 @@ class OneIdTwoProbesIT {
             ports.get(1).post("/in/freezer", probe("b2", -35));
         });
         awaitFinding(ports.get(0).peer(), "freezer (freezer-b2) is at -35 °C");
+    }
+
+    @Test
+    void dashboardShowsTheFindingWhichRenameEnds() throws IOException {
+        try (Browser phone = new Browser(390, 844)) {
+            DevicePort port = startListener("lab1");
+            repeat(() -> List.of(probe("a1", -80), probe("b2", -75)).forEach(body -> port.post("/in/freezer", body)));
+            awaitFinding(port.peer(), "probe_split");
+            awaitNoFinding(port.peer(), "reading_in_doubt");
+            phone.size(390, 844, true);
+            phone.open(peers.ask(port.peer(), "link", "--change").out().lines().findFirst().orElseThrow());
+            phone.awaitText("#health", "has two probes.*“Separate”");
+            phone.awaitText(".tile .probes", "^2 probes$");
+            phone.screenshot(Path.of("target", "screenshots", "split.png"));
+            phone.press(".tile", "⋯");
+            phone.press("dialog", "Rename");
+            phone.press("dialog", "Rename");
+            awaitNoFinding(port.peer(), "probe_split");
+            assertThat(PeerHttp.get(port.peer(), "/catalog")).contains("freezer-b2");
+        }
     }
 
     private List<DevicePort> startListeners() throws IOException {
