@@ -111,10 +111,24 @@ final class PeerRun {
             if (System.nanoTime() - started >= ExitMarks.REPAIRED.toNanos()) {
                 exitMarks().forget();
             }
-            peer.alarms().notifyFailure(why.reason(), exitMarks());
+            notifyFailure(why.reason());
             throw new PeerFailure(why.reason());
         }
         return 0;
+    }
+
+    /** Notifies this peer's channels of its exit. If its id is taken, the host that people know by that name has not failed. */
+    private void notifyFailure(String reason) {
+        GroupView group = peer.protocol().group();
+        String id = config.peerId();
+        if (group.isDuplicate()) {
+            String text = "A second computer at " + group.self().host() + " has the name " + id + ", so that computer records nothing."
+                    + " The other " + id + " keeps running. On the copy, run 'sudo peer setup --peer-id NEW-NAME'. Details: " + reason;
+            peer.alarms().notifyFailure("host " + id + " duplicate", text, reason, exitMarks());
+        } else {
+            String text = "Host " + id + " stops recording and watching: " + reason;
+            peer.alarms().notifyFailure("host " + id + " missing", text, reason, exitMarks());
+        }
     }
 
     private static String whyNotStarted(IOException failure) {

@@ -346,10 +346,13 @@ final class Newcomer implements CatchUp.Listener, ViewListener {
         }
     }
 
-    /** The leader refuses for good: the id is taken, or the options do not fit. The log says whose words these are. */
+    /**
+     * The leader refuses for good. The cause is a taken id, because this peer sends no JOIN to a leader whose options do not fit. The log
+     * says whose words these are.
+     */
     void onRefused(Member from, String reason) {
         if (isJoining(from.identity()) || group.phase() == Phase.SEARCHING) {
-            group.stop(1, "refused by " + from.id() + " at " + from.address() + ": " + reason);
+            group.stopAsDuplicate("refused by " + from.id() + " at " + from.address() + ": " + reason);
         }
     }
 }

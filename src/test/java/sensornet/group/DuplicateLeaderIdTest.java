@@ -32,6 +32,20 @@ class DuplicateLeaderIdTest {
         assertEquals(Phase.LEADER, twin.group.phase());
     }
 
+    @Test
+    void cloneThatStartedWithoutANetworkStopsInsteadOfTheOriginalWithTheLongerHistory() {
+        PeerFixture original = new PeerFixture(A).in(A, A, B).holding(100);
+        PeerFixture clone = new PeerFixture(TWIN).in(TWIN, TWIN).holding(90);
+        clone.membership.onRequest(new SelfDescription(original.group).beacon());
+        clone.probed(A, PeerEvents.ProbeResult.ALIVE);
+        clone.outside.sent(A, Message.AddedToNetwork.class).forEach(offer -> original.hears(TWIN, offer));
+        original.outside.sent(TWIN, Message.AddedToNetwork.class).forEach(offer -> clone.hears(A, offer));
+
+        assertNull(original.outside.stopped());
+        assertThat(clone.outside.stopped()).startsWith("1 another peer with the id a");
+        assertThat(clone.group.isDuplicate()).isTrue();
+    }
+
     private static void offerMerge(PeerFixture from, PeerFixture to) {
         GroupView group = from.group;
         Offer offer = new Offer(group.self(), group.view().id(), true, group.journal().standing(), List.of(), 5,

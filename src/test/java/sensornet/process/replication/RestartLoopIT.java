@@ -27,8 +27,8 @@ class RestartLoopIT {
                 "" + peers.broadcastPort(), "--notify", "http://" + webhook.address() + "/"));
     }
 
-    private static long lastMessages(StandIn webhook) {
-        return webhook.requests().stream().filter(got -> got.body().contains("stops recording and watching")).count();
+    private static long lastMessages(StandIn webhook, String words) {
+        return webhook.requests().stream().filter(got -> got.body().contains(words)).count();
     }
 
     @Test
@@ -38,7 +38,7 @@ class RestartLoopIT {
             for (int i = 0; i < 2; i++) {
                 // It waits for the refusal. If it led a group by then, either of the two might have to go.
                 assertEquals(1, start(peers.dir().resolve("clone"), webhook, "50s").exitCode());
-                assertEquals(1, lastMessages(webhook));
+                assertEquals(1, lastMessages(webhook, "A second computer at"));
             }
         }
     }
@@ -52,7 +52,7 @@ class RestartLoopIT {
                 disk.fill();
                 peer.feed(Readings.lines("s" + i, 1, 500));
                 assertEquals(1, peer.exitCode());
-                assertEquals(1, lastMessages(webhook));
+                assertEquals(1, lastMessages(webhook, "stops recording and watching"));
                 disk.makeRoom();
             }
         }
