@@ -33,6 +33,10 @@ public final class OwnHost {
                     Map.of(Edit.SUMMARY, "Host " + self + " keeps its data, and raises an alarm if it goes missing"))
                     : book.permanent.remove(self, "Host " + self + " runs without --keep-data now"));
         }
+        if (book.retired.has(self) && FormerHostName.isRename(book.retired.get(self).event())) {
+            // The rename was taken back, or the "renamed" host was a copy of this one.
+            edits.add(book.retired.remove(self, "Host " + self + " runs under that name again, and is no longer retired"));
+        }
         String warning = diskWarning.get();
         hasWarned |= warning != null;
         if (warning != null && !book.disks.has(self)) {

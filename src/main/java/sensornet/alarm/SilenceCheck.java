@@ -143,7 +143,7 @@ final class SilenceCheck {
     /** Returns whether the probe was retired with its host, and has not reported since, except while the host was being switched off. */
     boolean isRetired(WatchedId id) {
         LogbookEntry<String> retired = result.book.retired.get(id.host());
-        if (retired == null || presence.isMember(id.host())) {
+        if (retired == null || presence.isMember(id.host()) || FormerHostName.isRename(retired.event())) {
             return false;
         }
         long at = retired.at(now);

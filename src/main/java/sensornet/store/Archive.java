@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,6 +67,14 @@ public final class Archive {
         this.directory = directory.toAbsolutePath().normalize();
         this.data = data;
         this.peerId = peerId;
+    }
+
+    /** Makes a renamed peer the owner of the archive that it has written under a former id. */
+    public static void takeOver(Path directory, List<String> formerIds, String peerId) throws IOException {
+        Path owner = directory.resolve(OWNER);
+        if (Files.exists(owner) && formerIds.contains(Files.readString(owner).strip())) {
+            Files.writeString(owner, peerId + "\n");
+        }
     }
 
     /** Starts to copy the rows up to {@code upTo}, and those that have left already. Does not wait. */
