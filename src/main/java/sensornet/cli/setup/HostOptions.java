@@ -133,6 +133,11 @@ final class HostOptions {
         peerEnv = isInHostEnv && !name.equals(Opt.PEER_ID.variable()) ? peerEnv : peerEnv.with(name, value);
     }
 
+    /** Returns whether setup or the user has written the options of a host, as opposed to a freshly installed file. */
+    boolean isConfigured() {
+        return has(Opt.BIND) || has(Opt.SENSOR);
+    }
+
     boolean has(Opt opt) {
         return !all(opt).isEmpty();
     }

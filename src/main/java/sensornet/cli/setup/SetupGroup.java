@@ -163,27 +163,31 @@ final class SetupGroup {
         }
         prompter.say("\nOn each other host, run 'sudo peer setup --join' and paste this join line. Repeat that whenever the channels,"
                 + "\nkey or listeners change. Keep the line secret: it contains the key, the device token and the channels' passwords.\n");
-        prompter.say(joinLine().text());
+        prompter.say(joinLine(options).text());
     }
 
-    /** Returns whether the join line has changed. Call it before saving, because {@code before} reads its key from disk. */
+    /**
+     * Returns whether the join line has changed. A new host name does not count, since the other hosts need not know it. Call this before
+     * saving, because {@code before} reads its key from disk.
+     */
     boolean hasNewJoinLine(HostOptions before) {
         try {
-            return !joinLine().text().equals(new SetupGroup(before, prompter).joinLine().text());
+            return !joinLine(options).text().equals(new SetupGroup(before, prompter).joinLine(options).text());
         } catch (IOException | IllegalArgumentException e) {
             return true; // The old files are missing or invalid.
         }
     }
 
-    private JoinLine joinLine() throws IOException {
+    /** @param host supplies the name and the history of the host that shows the line */
+    private JoinLine joinLine(HostOptions host) throws IOException {
         Map<String, String> shared = new HashMap<>(new GroupListeners(options, prompter).forJoinLine());
         SHARED.stream().filter(options::has).forEach(opt -> shared.put(opt.variable(), options.get(opt, "")));
         shared.putAll(proxy(options.variables()));
         shared.put(FORMER_KEYS, String.join(",", formerKeys()));
         shared.put(SetupBluetooth.JOIN_VARIABLE, SetupBluetooth.source(options));
-        shared.put(SourceIds.HOSTS_WITH_SEVERAL, SourceIds.hostsWithSeveral(options));
+        shared.put(SourceIds.HOSTS_WITH_SEVERAL, SourceIds.hostsWithSeveral(host));
         shared.put(Opt.SEED.variable(), String.join(",", options.all(Opt.SEED)));
         shared.put(Opt.NOTIFY.variable(), urls(options.all(Opt.NOTIFY)).stream().map(url -> url + "\n").collect(Collectors.joining()));
-        return new JoinLine(options.peerId(), options.key().keys(), shared);
+        return new JoinLine(host.peerId(), options.key().keys(), shared);
     }
 }

@@ -44,19 +44,21 @@ final class SetupLosses {
 
     private final HostOptions before;
     private final HostOptions after;
+    private final NameChange change;
     private final PeerConfig next;
     private final SavedLogbook logbook;
     private final KnownProbes probes;
     private final List<String> others;
     private final List<String> losses = new ArrayList<>();
 
-    private SetupLosses(HostOptions before, HostOptions after) throws IOException {
+    private SetupLosses(HostOptions before, HostOptions after, NameChange change) throws IOException {
         this.before = before;
         this.after = after;
+        this.change = change;
         next = after.check();
         logbook = new SavedLogbook(before.peerDir());
         probes = KnownProbes.in(before.peerDir());
-        others = otherHosts();
+        others = Stream.concat(otherHosts().stream(), change.otherHosts().stream()).distinct().toList();
     }
 
     /**
@@ -65,8 +67,9 @@ final class SetupLosses {
      * @param questions supplies the sensors that are being replaced or removed
      * @param joins whether the group's options come from a join line
      */
-    static List<String> of(HostOptions before, HostOptions after, SetupQuestions questions, boolean joins) throws IOException {
-        SetupLosses found = new SetupLosses(before, after);
+    static List<String> of(HostOptions before, HostOptions after, SetupQuestions questions, boolean joins, NameChange change)
+            throws IOException {
+        SetupLosses found = new SetupLosses(before, after, change);
         if (!PeerDirectories.isOfPeer(after.peerDir())) {
             VolatileDisk.at(after.peerDir()).ifPresent(problem -> found.losses.add(problem.what() + ": " + problem.remedy() + "."));
         }
@@ -78,7 +81,9 @@ final class SetupLosses {
         }
         found.checkExpiry();
         found.checkHistory();
-        found.checkSensors(found.inUse(questions.probes()), questions.replaced());
+        if (!change.isCopy()) { // The original goes on measuring its sensors.
+            found.checkSensors(found.keptSensors(questions.probes()), questions.replaced());
+        }
         found.checkChannels();
         found.checkPeople();
         if (!joins) {
@@ -155,7 +160,9 @@ final class SetupLosses {
 
     private void checkHistory() {
         Path old = before.peerDir().toAbsolutePath().normalize();
-        if (PeerDirectories.isOfPeer(old) && !old.equals(after.peerDir().toAbsolutePath().normalize()) && others.isEmpty()) {
+        boolean changesDirectory = PeerDirectories.isOfPeer(old) && !old.equals(after.peerDir().toAbsolutePath().normalize());
+        boolean historyIsElsewhere = change.isCopy() || !others.isEmpty();
+        if (changesDirectory && !change.movesData(before, after) && !historyIsElsewhere) {
             losses.add("The history and all rules and names stay behind in " + old + ", and no other host is running to supply a copy."
                     + (PeerDirectories.isOfPeer(after.peerDir()) ? " This host will use the data in " + after.peerDir() + "."
                     : " To keep them, stop the peer and copy that directory to " + after.peerDir() + " first."));
@@ -170,6 +177,12 @@ final class SetupLosses {
             losses.add("With --quorum " + next.protocol().options().quorum()
                     + ", nothing is recorded or monitored until that many hosts are running.");
         }
+    }
+
+    /** Returns the sensors after the change. A renamed host takes along the probes that were added on the dashboard. */
+    private List<SensorSpec> keptSensors(AddedProbes added) {
+        List<SensorSpec> takenAlong = change.isRename() ? logbook.addedProbes(before.peerId()) : List.of();
+        return Stream.concat(inUse(added).stream(), takenAlong.stream()).toList();
     }
 
     private List<SensorSpec> inUse(AddedProbes added) {

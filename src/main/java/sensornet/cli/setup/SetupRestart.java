@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import sensornet.base.Threads;
-import sensornet.cli.Opt;
 import sensornet.cli.PeerDirectories;
 
 /**
@@ -26,6 +25,7 @@ final class SetupRestart {
 
     private final HostOptions before;
     private final HostOptions options;
+    private final NameChange change;
     private final Prompter prompter;
     private final boolean canRollBack;
     private final boolean isRenamed;
@@ -37,14 +37,16 @@ final class SetupRestart {
     private IOException outcome;
 
     /** @param showNextSteps prints the remaining manual steps if the peer does not start and no rollback is possible */
-    SetupRestart(HostOptions before, HostOptions options, Prompter prompter, boolean hasChanged, Step showNextSteps) {
+    SetupRestart(HostOptions before, HostOptions options, NameChange change, Prompter prompter, boolean hasChanged, Step showNextSteps) {
         this.before = before;
         this.options = options;
+        this.change = change;
         this.prompter = prompter;
         this.showNextSteps = showNextSteps;
         boolean hasHistory = PeerDirectories.isOfPeer(before.peerDir());
-        canRollBack = hasChanged && hasHistory && (before.has(Opt.BIND) || before.has(Opt.SENSOR));
-        isRenamed = hasHistory && !before.peerId().equals(options.peerId());
+        // With the old options, a copy would pose as its original.
+        canRollBack = hasChanged && hasHistory && before.isConfigured() && !change.isCopy();
+        isRenamed = (hasHistory || change.kind() != NameChange.Kind.NONE) && !before.peerId().equals(options.peerId());
         if (canRollBack) {
             options.previousContents().forEach((path, bytes) -> backups.put(Path.of(path + ".before-setup"), bytes));
         }
@@ -74,10 +76,6 @@ final class SetupRestart {
         }
         if (failure != null) {
             throw failure;
-        }
-        // Suggest "retire" but do not run it: if the group never knew the old host, it would retire the sensor that has the same id.
-        if (isRenamed) {
-            prompter.say("If the group reports that host " + before.peerId() + " is missing, run: sudo peer retire " + before.peerId());
         }
     }
 
@@ -122,6 +120,7 @@ final class SetupRestart {
             showNextSteps.run();
             return "the options are saved, but ";
         }
+        change.mark(options, before);
         ConfigFiles.replace(options.previousContents());
         prompter.say("Restoring the old options.");
         try {

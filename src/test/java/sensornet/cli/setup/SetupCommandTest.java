@@ -226,7 +226,7 @@ class SetupCommandTest {
         runningLab();
         String before = read("a/peer.env");
         Map<String, String> told = Map.of("--keep-for=12min", "beginning with 1000 ", "--keep-for=100d", "beginning with 900 ",
-                "--peer-id=b", "stay behind", "--data-dir=" + dir.resolve("other"), "stay behind", "--keep-data=false", "and rules",
+                "--data-dir=" + dir.resolve("other"), "stay behind", "--keep-data=false", "and rules",
                 "--sensor=none", "Freezer 1 (hwmon) will no longer", "--sensor=a=mock", "no longer be measured", "--quorum=2", "nothing is",
                 "--sensor-interval=15h", "only every", "--sensor-option=temperature-range=-30..-18", "No rule can monitor");
         for (Map.Entry<String, String> each : told.entrySet()) {
