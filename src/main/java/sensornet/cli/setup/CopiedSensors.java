@@ -110,8 +110,8 @@ record CopiedSensors(HostOptions options, String name, Prompter prompter) {
             prompter.say("Warning: these sensors have new ids, and no rule yet: " + String.join(", ", unmonitored)
                     + ".\nTo monitor them, run setup again and choose 'Names and limits'.");
         }
-        if (after.sensors().stream().anyMatch(spec -> spec.source().equals("follow"))) {
-            prompter.say("Sensors that a program's lines name, such as MQTT topics, keep their ids and rules."
+        if (after.sensors().stream().map(SensorSpec::source).anyMatch(Set.of("follow", "serial")::contains)) {
+            prompter.say("Sensors that a source's lines name, such as MQTT topics, keep their ids and rules."
                     + "\nIf a script or its configuration file sets an MQTT client id, change that id on this computer.");
         }
         if (after.has(Opt.ARCHIVE) && after.all(Opt.ARCHIVE).equals(before.all(Opt.ARCHIVE))) {

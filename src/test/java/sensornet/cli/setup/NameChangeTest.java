@@ -46,13 +46,13 @@ class NameChangeTest {
     void copyGetsItsOwnIdsExceptForSharedBluetoothAndListeningSources() throws Exception {
         originalWith("--sensor=exec:left", "--sensor=iio", "--sensor=freezer=exec:right", "--sensor=bus=exec:poll", "--sensor=bluetooth",
                 "--sensor=listen:8086", "--sensor=hwmon:28-00000000000a", "--sensor-option=bus:shared=true",
-                "--sensor-option=lab3-6:shared=false", "--sensor-option=freezer:temperature-unit=celsius");
+                "--sensor-option=lab3-6:shared=false", "--sensor-option=freezer:time-limit=5s");
         Files.writeString(dir.resolve("data/lab3/lab4-freezer.csv"), "");
         String said = setup("--peer-id=lab4", "--copy");
 
         assertThat(saved(Opt.SENSOR)).containsExactly("lab4=exec:left", "lab4-2=iio", "lab4-freezer-2=exec:right", "bus=exec:poll",
                 "lab3-5=bluetooth", "lab3-6=listen:8086");
-        assertThat(saved(Opt.SENSOR_OPTION)).contains("bus:shared=true", "lab4-freezer-2:temperature-unit=celsius");
+        assertThat(saved(Opt.SENSOR_OPTION)).contains("bus:shared=true", "lab4-freezer-2:time-limit=5s");
         assertThat(said).contains("no rule yet: lab4, lab4-2, lab4-freezer-2.", "28-00000000000a is not connected here");
         assertThat(dir.resolve("data").toFile().list()).containsExactly("lab3");
     }
