@@ -10,6 +10,7 @@ import org.slf4j.LoggerFactory;
 import sensornet.alarm.FormerHostName;
 import sensornet.base.Threads;
 import sensornet.internal.choice.ProbeUse;
+import sensornet.internal.choice.Split;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookFullException;
@@ -53,7 +54,10 @@ final class RenamedHost implements Logbook.Listener {
     private void complete() {
         List<String> connected = new WiredProbes(Sensors.World.real().sysfs()).serials();
         List<Edit> edits = new ArrayList<>(probeEdits(logbook, formerIds, connected));
-        formerIds.forEach(former -> edits.addAll(FormerHostName.retire(logbook, former, config.peerId())));
+        for (String former : formerIds) {
+            edits.addAll(Split.afterRename(logbook, former, config.peerId()));
+            edits.addAll(FormerHostName.retire(logbook, former, config.peerId()));
+        }
         try {
             logbook.append("", edits, this::deleteMarkIfConfirmed);
             Path archive = config.storage().archive();

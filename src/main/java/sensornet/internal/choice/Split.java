@@ -3,6 +3,7 @@ package sensornet.internal.choice;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookEvent;
@@ -45,6 +46,13 @@ public record Split(String original, Source source, Source keeper, String id) {
         Split split = new Split(event.field("original"), new Source(event.field("field"), event.field("value")),
                 new Source(event.field("keeper_field"), event.field("keeper_value")), event.field("id"));
         return Ids.isId(split.original) && Ids.isId(split.id) ? Optional.of(split) : Optional.empty();
+    }
+
+    /** Returns the edits that let a renamed host keep the ids that it has taken under its former name. */
+    public static List<Edit> afterRename(Logbook logbook, String former, String current) {
+        return all(logbook).stream().filter(split -> split.source.equals(Source.host(former)))
+                .flatMap(split -> Stream.of(new Split(split.original, Source.host(current), split.keeper, split.id).edit(),
+                        Edit.remove(KIND, split.source.key(split.original)))).toList();
     }
 
     Edit edit() {

@@ -25,6 +25,7 @@ import sensornet.process.PeerHttp;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
 import sensornet.process.WiredLab;
+import sensornet.store.RenameMark;
 
 /** Two probes are recorded under one id, by two hosts or through one URL. A thaw at either must raise an alarm. */
 class OneIdTwoProbesIT {
@@ -40,7 +41,7 @@ class OneIdTwoProbesIT {
     }
 
     @Test
-    void laterHostTakesItsOwnIdWhichSurvivesARestartAndCanBecomeItsOwnSensor() throws IOException {
+    void laterHostTakesItsOwnIdWhichSurvivesARestartAndARenameAndCanBecomeItsOwnSensor() throws IOException {
         Needs.unix("the script runs cat");
         PeerProcess first = startWithScript("lab2", -80);
         awaitRows(first, "freezer", 1);
@@ -56,9 +57,15 @@ class OneIdTwoProbesIT {
         clone.terminate();
         assertEquals(0, clone.exitCode());
         int before = first.csv().rowCount("freezer-lab1");
-        startWithScript("lab1", -78);
+        PeerProcess restarted = startWithScript("lab1", -78);
         awaitRows(first, "freezer-lab1", before + 5);
         assertThat(first.csv().readings("freezer")).noneMatch(row -> row.contains("-78,"));
+
+        restarted.terminate();
+        assertEquals(0, restarted.exitCode());
+        Files.writeString(new RenameMark(restarted.dataDir().resolve("cellar")).file(), "lab1\n");
+        startWithScript("cellar", -77);
+        Await.until("the renamed host keeps the id", () -> first.csv().readings("freezer-lab1").getLast().contains("-77,"));
 
         run(first, "name", "freezer-lab1", "Freezer 2");
         run(first, "alarm", "add", "Freezer 2 above -70 for 3s");
