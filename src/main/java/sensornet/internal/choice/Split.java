@@ -60,7 +60,12 @@ public record Split(String original, Source source, Source keeper, String id) {
                 "keeper_field", keeper.field, "keeper_value", keeper.value, Edit.SUMMARY, summary()));
     }
 
-    public String summary() {
-        return original + " came from two probes: " + keeper.label() + " keeps that id, and " + source.label() + " now has " + id;
+    String summary() {
+        return "Two probes shared one id: " + outcome();
+    }
+
+    /** Returns a phrase such as "host lab1 keeps freezer, and host lab2 now has freezer-lab2". */
+    public String outcome() {
+        return keeper.label() + " keeps " + original + ", and " + source.label() + " now has " + id;
     }
 }

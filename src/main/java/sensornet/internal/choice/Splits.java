@@ -131,6 +131,6 @@ public final class Splits {
         }
         read();
         // The logger is not a constant, because this class is loaded with the options, before logging is configured.
-        LoggerFactory.getLogger(Splits.class).warn("Sensor {}", split.summary());
+        LoggerFactory.getLogger(Splits.class).warn(split.summary());
     }
 }

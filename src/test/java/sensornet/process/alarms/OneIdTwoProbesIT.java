@@ -50,7 +50,7 @@ class OneIdTwoProbesIT {
         PeerProcess clone = startWithScript("lab1", -35);
 
         awaitFinding(first, "freezer (freezer-lab1) is at -35 °C");
-        awaitFinding(first, "host lab2 keeps that id, and host lab1 now has freezer-lab1");
+        awaitFinding(first, "host lab2 keeps freezer, and host lab1 now has freezer-lab1");
         setTemperature("lab1", -79);
         awaitNoFinding(first, "past_limit", "\"alarm\"");
 
@@ -111,7 +111,7 @@ class OneIdTwoProbesIT {
         run(one.peer(), "alarm", "add", RULE);
         repeat(() -> List.of(probe("a1", -80), probe("b2", -35)).forEach(body -> one.post("/in/freezer", body)));
         awaitFinding(one.peer(), "freezer (freezer-b2) is at -35 °C");
-        awaitFinding(ports.get(1).peer(), "the probe with id a1 keeps that id, and the probe with id b2 now has freezer-b2");
+        awaitFinding(ports.get(1).peer(), "the probe with id a1 keeps freezer, and the probe with id b2 now has freezer-b2");
         awaitNoFinding(one.peer(), "reading_in_doubt");
 
         assertEquals(200, ports.get(1).post("/in/freezer", probe("b2", -33)));
