@@ -41,6 +41,8 @@ final class OutageCheck {
     private long startedWall;
     private long clockSet = Now.LONG_AGO;
     private boolean isChecked;
+    /** The steady time of the last {@link #check}. */
+    private long checkedAt;
     /** The members whose {@link HostStart} entries the last check took into account. */
     private List<String> checkedMembers = List.of();
     /** The latest downtime of the other hosts in {@link #checkedMembers}, except observers. */
@@ -161,14 +163,8 @@ final class OutageCheck {
         return new Assessment.Late(alarm, alarm.withText(Wording.of("The group records again after " + length)), false);
     }
 
-    /**
-     * Delays the message while this host's clock seems to have stopped during the outage, and another member's clock is ahead. The message
-     * would give the wrong times of day.
-     */
+    /** Delays the message while another host's clock is ahead, since this host's clock may have stopped during the outage. */
     private long clockAwaitedUntil(Now now) {
-        if (startedWall - lastRow.time() > RecordingCheck.MIN_OUTAGE_MS) {
-            return Now.LONG_AGO;
-        }
         return book.starts.all().stream().filter(start -> now.toSteady(start.event().timeMs()) > start.seen() + Spans.MINUTE)
                 .mapToLong(start -> start.seen() + OutageHold.MAX_HOLD_MS).min().orElse(Now.LONG_AGO);
     }
@@ -184,6 +180,9 @@ final class OutageCheck {
     }
 
     private void checkWhenCaughtUp(Assessment result, Roster roster) {
+        if (hasAnotherClockBeenSet(roster)) {
+            isChecked = false;
+        }
         long caughtUp = Math.max(presence.viewChanged(), clockSet) + CATCH_UP_MS;
         if (!isChecked && awaitsClockError(result) && !hasMemberKeptRunning(roster)) {
             result.lookAgainAt(result.now.steady() + CATCH_UP_MS);
@@ -193,6 +192,12 @@ final class OutageCheck {
         } else if (!checkedMembers.containsAll(roster.members())) {
             result.whenDue(caughtUp, () -> recheck(result, roster));
         }
+    }
+
+    /** Returns whether a member has corrected its startup time since the last check. Its stopped clock may have hidden the outage. */
+    private boolean hasAnotherClockBeenSet(Roster roster) {
+        return otherMembers(roster).map(book.starts::get).filter(start -> HostStart.isRewritten(start.event()))
+                .anyMatch(start -> start.seen() > checkedAt && start.seen() <= started + CLOCK_SET_MS);
     }
 
     /** Returns whether the last row's sensor seemed to have a wrong clock, and has not reported since this host's clock was set. */
@@ -208,6 +213,7 @@ final class OutageCheck {
 
     private void check(Assessment result, Roster roster) {
         isChecked = true;
+        checkedAt = result.now.steady();
         Optional<Outage> found = find(result, roster);
         found.ifPresent(outage -> presence.addOutage(outage.lengthMs()));
         // This check runs again after a process pause. If it finds no outage this time, drop the earlier result only if a previously absent

@@ -46,10 +46,16 @@ record OutageHold(HostPresence presence, Assessment result, String self, long st
                 edits.add(result.book.outages.forget(entry.event().key()));
             }
         }
-        if (!heldKey.isEmpty() && !result.book.outages.has(heldKey)) {
+        if (!heldKey.isEmpty() && !isSaved(heldKey, current)) {
             edits.add(result.book.outages.put(heldKey, current.fields()));
         }
         return edits;
+    }
+
+    /** Returns false also if the saved outage has other times, because it was saved before this host's clock was set. */
+    private boolean isSaved(String key, Outage outage) {
+        LogbookEntry<Outage> entry = result.book.outages.get(key);
+        return entry != null && entry.value().since() == outage.since() && entry.value().lengthMs() == outage.lengthMs();
     }
 
     private boolean isInterrupted(LogbookEntry<Outage> entry) {

@@ -93,4 +93,60 @@ class LabScenarioTest {
         lab.pass(3 * MINUTE);
         assertEquals(2, lab.seen.get("THAW reminder"), "A's alarm is still open, so the next thaw raises no new one");
     }
+
+    @Test
+    void heldOutageKeepsItsCorrectedTimesOverAnotherRestart() {
+        Lab three = new Lab(List.of("A", "B", "C"), false);
+        List.of("B", "C").forEach(three::powerOff);
+        three.pass(MINUTE);
+        three.powerOff("A");
+        three.pass(5 * MINUTE);
+        startWithStoppedClock(three, "B", 6 * MINUTE);
+        three.start("A");
+        three.pass(80 * SECOND);
+        three.setClockLag("B", 0);
+        three.pass(100 * SECOND);
+        three.powerOff("B");
+        three.pass(20 * SECOND);
+        three.start("B");
+        three.pass(3 * MINUTE);
+        assertEquals(2, three.seen.get("GROUP raised"));
+    }
+
+    @Test
+    void outageMessageWaitsForTheClockAlthoughTheProbesFailedBeforeThePower() {
+        List.of("A", "B").forEach(host -> lab.set(host, Fact.PROBE_BROKEN, true));
+        lab.pass(150 * SECOND);
+        List.of("A", "B").forEach(lab::powerOff);
+        List.of("A", "B").forEach(host -> lab.set(host, Fact.PROBE_BROKEN, false));
+        lab.pass(9 * MINUTE);
+        lab.start("A");
+        startWithStoppedClock(lab, "B", 9 * MINUTE);
+        lab.pass(MINUTE);
+        lab.setClockLag("B", 0);
+        lab.pass(2 * MINUTE);
+    }
+
+    @Test
+    void outageIsReportedByTheHostThatSetItsClockFirstIfTheOtherLacksItsRows() {
+        lab.set("B", Fact.PROBE_BROKEN, true);
+        lab.connect("A", false);
+        lab.pass(12 * MINUTE);
+        List.of("A", "B").forEach(lab::powerOff);
+        lab.pass(9 * MINUTE);
+        lab.slowDownMerges(() -> 4 * MINUTE);
+        List.of("A", "B").forEach(host -> startWithStoppedClock(lab, host, 9 * MINUTE));
+        lab.pass(30 * SECOND);
+        lab.connect("A", true);
+        lab.pass(5 * SECOND);
+        lab.setClockLag("A", 0);
+        lab.pass(40 * SECOND);
+        lab.setClockLag("B", 0);
+        lab.pass(12 * MINUTE);
+    }
+
+    private static void startWithStoppedClock(Lab in, String host, long lagMs) {
+        in.setClockLag(host, lagMs);
+        in.start(host);
+    }
 }

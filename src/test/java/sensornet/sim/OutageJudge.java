@@ -62,20 +62,7 @@ final class OutageJudge {
     }
 
     boolean isTrue(String author, Notice notice, long now) {
-        return claimOf(notice).map(claim -> isTrue(author, claim, now) || isTrueOnStoppedClock(author, claim, now)).orElse(true);
-    }
-
-    /** A host that got no readings just before the outage cannot tell that its clock has stopped, and may give that clock's times. */
-    private boolean isTrueOnStoppedClock(String author, Claim claim, long now) {
-        if (!world.now().is(author, Fact.CLOCK_BEHIND)) {
-            return false;
-        }
-        List<Long> downtimes = world.spellsUntil(now, moment -> !moment.is(author, Fact.RUNNING));
-        long lagMs = downtimes.get(downtimes.size() - 1);
-        long from = claim.from() + lagMs;
-        boolean hadReadings = world.wasEver(from - LabJudge.DELAY_MS + SLACK_MS, from,
-                moment -> moment.facts().keySet().stream().anyMatch(host -> moment.canReach(author, host) && moment.measures(host)));
-        return !hadReadings && isTrue(author, new Claim(from, claim.to() + lagMs, claim.caveat()), now);
+        return claimOf(notice).map(claim -> isTrue(author, claim, now)).orElse(true);
     }
 
     /**
