@@ -55,8 +55,8 @@ class AlarmPromisesTest {
     }
 
     @Test
-    void outageMessageMayGiveTheTimesOfAStoppedClockIfItsHostHadNoReadings() {
-        HostFaultRun.check(1_720_251);
+    void sensorWithOnlyOneReadingMayBeSilentForAnHour() {
+        HostFaultRun.check(2_810_028);
     }
 
     @Test

@@ -186,6 +186,7 @@ final class Lab {
             nextReadings.put(name, now() + READING_MS);
             if (!is(name, Fact.PROBE_BROKEN)) {
                 g.feed(name, 1);
+                judge.measured(id(name));
             }
         }
     }

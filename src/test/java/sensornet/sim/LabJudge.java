@@ -34,6 +34,7 @@ final class LabJudge {
     private static final long REMINDER_MS = 60 * MINUTE;
     /** People get the silences of several sensors in one message, which may take this much longer. */
     private static final long GATHERING_MS = 10 * MINUTE;
+    private static final long FIRST_SILENCE_LIMIT_MS = 60 * MINUTE;
 
     enum Topic {
         THAW, SILENCE, MISSING_HOST, GROUP;
@@ -112,6 +113,8 @@ final class LabJudge {
     private final Set<String> withoutAllClears = new HashSet<>();
     /** The hosts that were connected when a host was retired, by the retired host. */
     private final Map<String, List<String>> retirementWitnesses = new HashMap<>();
+    /** How many readings each host has taken. */
+    private final Map<String, Integer> readings = new HashMap<>();
     private Moment previous;
     /** From this time on, the hosts have had time to react to the last change of their power, network or clock. */
     private long settledAt;
@@ -187,6 +190,10 @@ final class LabJudge {
         outages.lostPower(now);
         raises.stream().filter(raise -> raise.author().equals(host) && raise.at() == now)
                 .forEach(raise -> withoutAllClears.add(raise.alarm()));
+    }
+
+    void measured(String host) {
+        readings.merge(host, 1, Integer::sum);
     }
 
     void startsWithClockLag(long lagMs, long now) {
@@ -332,8 +339,11 @@ final class LabJudge {
                 .anyMatch(other -> !other.equals(host) && !(moment.measures(other) && moment.isConnected(other))));
     }
 
-    /** Unless it has had only one gap, a sensor's automatic silence limit may be twice its longest gap. */
+    /** A sensor's automatic silence limit is an hour until its second reading. After two gaps, it may be twice the longest. */
     private long learnedSilenceLimit(String host, long until) {
+        if (readings.getOrDefault(host, 0) == 1) {
+            return FIRST_SILENCE_LIMIT_MS;
+        }
         List<Long> gaps = world.spellsUntil(until, moment -> moment.is(host, Fact.INSTALLED) && !moment.measures(host));
         return gaps.size() < 2 ? 0 : 2 * Collections.max(gaps);
     }
