@@ -152,10 +152,6 @@ final class Arrivals {
         return origin.isEmpty() ? remembered : origin.substring(0, Math.max(0, origin.indexOf('/')));
     }
 
-    boolean hasOnlyStoredRows() {
-        return origin.isEmpty();
-    }
-
     boolean wasHeardSince(long steady) {
         return heard >= steady;
     }

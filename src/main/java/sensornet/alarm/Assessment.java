@@ -211,9 +211,8 @@ final class Assessment {
     }
 
     /** Returns whether the sample is older than the reading that recently ended an alarm with this key and sensor id. */
-    boolean isOutdated(AlarmKey key, String id, Sample sample) {
-        return cleared(key).anyMatch(last -> last.value().source().sensor().equals(id)
-                && last.compare(sample, last.value().evidence().newest()) < 0);
+    boolean isOutdated(AlarmKey key, String id, Sample sample, SeriesReader reader) {
+        return cleared(key).anyMatch(last -> last.value().source().sensor().equals(id) && reader.compare(last, sample, now) < 0);
     }
 
     /** Returns the alarms with this key that have ended in the last few minutes. */

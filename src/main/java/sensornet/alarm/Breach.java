@@ -1,7 +1,5 @@
 package sensornet.alarm;
 
-import sensornet.feed.SensorClock;
-
 /**
  * A probe's ongoing excursion under one rule.
  *
@@ -21,9 +19,14 @@ record Breach(WatchedSeries series, Judge judge, Excursion excursion, boolean is
      * Returns the steady time at which the excursion began. Rows from before this host's startup were dated by its wall clock, which may
      * have been set forward since, as on a host without a clock battery.
      */
-    long began(Now now) {
-        long setForwardMs = series.owner.arrivals.hasOnlyStoredRows() ? now.toWall(series.newest().heard()) - series.measuredAt() : 0;
-        return excursion.since() - (setForwardMs > SensorClock.PUNCTUAL_MS ? setForwardMs : 0);
+    long began(Now startup, Now now) {
+        if (excursion.first().heard() > startup.steady()) {
+            return excursion.since();
+        }
+        long setForwardMs = now.toWall(startup.steady()) - startup.wall();
+        // A row that arrived after the clock was set is already dated correctly, so never go back beyond its timestamp.
+        long afterTimestampMs = now.toWall(excursion.since()) - excursion.first().time();
+        return excursion.since() - Math.max(0, Math.min(setForwardMs, afterTimestampMs));
     }
 
     /** Builds the alarm for this breach. {@code since} is the steady time at which the problem began. */

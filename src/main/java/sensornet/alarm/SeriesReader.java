@@ -190,8 +190,8 @@ final class SeriesReader {
     }
 
     /**
-     * Compares the sample with the reading that raised the alarm, like {@link LogbookEntry#compare}. During a merge, rows from before the
-     * alarm can pass for live. So a sample with an older timestamp is newer only if the log holds the alarm's reading before it.
+     * Compares the sample with the reading that raised or ended the alarm, like {@link LogbookEntry#compare}. During a merge, earlier rows
+     * can pass for live. So a sample with an older timestamp is newer only if the log holds the alarm's reading before it.
      */
     int compare(LogbookEntry<Alarm> open, Sample sample, Now now) {
         Alarm.Mark own = open.value().evidence().newest();

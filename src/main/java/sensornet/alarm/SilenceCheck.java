@@ -218,7 +218,7 @@ final class SilenceCheck {
     private void found(Alarm.Source source, String salt, WatchedSeries series, boolean namesQuantity, long limitMs) {
         AlarmKey key = result.key(source);
         Sample last = series.lastSign();
-        if (result.isOutdated(key, series.owner.id, last)) {
+        if (result.isOutdated(key, series.owner.id, last, watched.reader)) {
             return;
         }
         if (!result.reserveRoom(key)) {

@@ -49,7 +49,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
             judge = series.judges.put(known.afterReplay(watched.reader.judge(series, rule, Now.NEVER, now)));
         }
         Excursion current = judge.current();
-        if (current == null || !series.hasValueToJudge() || result.isOutdated(key, series.owner.id, current.last())) {
+        if (current == null || !series.hasValueToJudge() || result.isOutdated(key, series.owner.id, current.last(), watched.reader)) {
             return Optional.empty();
         }
         if (!isOpen && series.owner.arrivals.endsInBacklog() && newest.heard() < result.book.addedAt(rule, now)) {
@@ -75,7 +75,7 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         if (result.reserveRoom(key)) {
             Breach worst = Collections.max(breaches, Comparator.comparing((Breach one) -> !one.series().isCovered(now))
                     .thenComparingDouble(one -> one.rule().excess(one.value())));
-            long began = breaches.stream().mapToLong(one -> one.began(now)).min().orElseThrow();
+            long began = breaches.stream().mapToLong(one -> one.began(watched.startup(), now)).min().orElseThrow();
             List<LogbookEntry<Alarm>> open = result.open(key);
             result.found(worst.alarm(open.isEmpty() ? began : result.since(open.get(0)), result));
             open.stream().findFirst().ifPresent(first -> new AlarmReraising(watched.reader, result, first, breaches, worst).review());

@@ -40,10 +40,10 @@ final class WatchList {
     private List<Rule> rules = List.of();
     private long namesVersion;
     /**
-     * The steady time of startup. Rows loaded from files use it as their arrival time, so that alarms wait for possible newer rows only
-     * just after startup, and not when rows are loaded later.
+     * The time of the first {@link #refresh}, or null before it. Rows loaded from files use it as their arrival time, so that alarms wait
+     * for possible newer rows only just after startup, and not when rows are loaded later.
      */
-    private long started = Now.LONG_AGO;
+    private Now startup;
 
     WatchList(Lookback lookback, AlarmBook book) {
         this.reader = new SeriesReader(lookback);
@@ -53,7 +53,7 @@ final class WatchList {
 
     /** Applies the current rules and names. Running timers continue, and new series are initialized from the history. */
     void refresh(Now now) {
-        started = started == Now.LONG_AGO ? now.steady() : started;
+        startup = startup == null ? now : startup;
         List<Rule> next = book.ruleList().stream().filter(rule -> !rule.isAboutHosts()).toList();
         long version = names.version();
         if (!next.equals(rules) || version != namesVersion) {
@@ -149,7 +149,7 @@ final class WatchList {
         for (WatchedSeries series : id.series()) {
             series.judges.removeIf(judge -> !series.isUnder(judge.rule));
             if (!known.contains(series)) {
-                reader.fill(series, rows.stream().filter(row -> row.sequence() <= upTo).toList(), started, now);
+                reader.fill(series, rows.stream().filter(row -> row.sequence() <= upTo).toList(), startup.steady(), now);
             }
             Sample newest = series.newest();
             for (Rule rule : newest == null ? List.<Rule>of() : series.rules().onValues()) {
@@ -204,6 +204,10 @@ final class WatchList {
     private boolean staysDiscarded(String id, Now now) {
         long lastTime = book.metadata.get(id).value().pairing().lastTime();
         return book.isDiscarded(id, names) && reader.recentRows(id, 1, now).stream().noneMatch(row -> row.millis() > lastTime);
+    }
+
+    Now startup() {
+        return startup;
     }
 
     Collection<WatchedSensor> sensors() {
