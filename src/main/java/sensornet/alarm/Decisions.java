@@ -47,8 +47,9 @@ final class Decisions {
      * Returns the logbook edits that raise and clear the current alarms, send their reminders, and remove expired entries.
      *
      * @param missingHosts the missing hosts whose absence must be recorded in the logbook
+     * @param past adds to a new alarm the excursions that flapping has suppressed
      */
-    List<Edit> make(HostPresence presence, List<String> missingHosts) {
+    List<Edit> make(HostPresence presence, List<String> missingHosts, LateCheck past) {
         for (String host : missingHosts) {
             if (!book.gone.has(host)) {
                 edits.add(book.gone.put(host, Map.of("lasted", Long.toString(now.steady() - presence.leftAt(host, now)),
@@ -62,7 +63,8 @@ final class Decisions {
         result.reraising.values().forEach(renewal -> raise(renewal.alarm(), renewal.steps(), renewal.unansweredMs(), false));
         result.alarms.forEach((key, alarm) -> {
             if (result.open(key).isEmpty()) {
-                result.whenDue(Math.max(result.heldUntil(alarm), partitionRecovery.awaitsRowsUntil(alarm)), () -> raiseFirst(alarm));
+                long raiseAt = Math.max(result.heldUntil(alarm), partitionRecovery.awaitsRowsUntil(alarm));
+                result.whenDue(raiseAt, () -> raiseFirst(past.withSuppressed(alarm)));
             }
         });
         remindStillOpen();
@@ -219,7 +221,20 @@ final class Decisions {
         // off a siren, so send a reminder at once to switch it on again.
         boolean wasSirenStopped = result.cleared(result.key(open.value()))
                 .anyMatch(other -> !other.event().field("late").isEmpty() && mayFollow(other, lastMessage));
-        return wasSirenStopped ? lastMessage.at(now) : lastMessage.at(now) + Reminders.EVERY_MS;
+        return wasSirenStopped || isMissingAgain(open, lastMessage) ? lastMessage.at(now) : lastMessage.at(now) + Reminders.EVERY_MS;
+    }
+
+    /**
+     * Returns whether another host has seen the alarm's missing host leave since the last message. A merge can bring an alarm about an
+     * earlier absence, whose all-clear the other side has sent. That alarm keeps the new absence from raising its own.
+     */
+    private boolean isMissingAgain(LogbookEntry<Alarm> open, LogbookEntry<?> lastMessage) {
+        LogbookEntry<Long> gone = book.gone.get(PartitionRecovery.missingHost(open));
+        if (gone == null || !result.isFound(open.value())) {
+            return false;
+        }
+        long leftAt = gone.at(now) - gone.value();
+        return leftAt > lastMessage.at(now) && !gone.event().host().equals(lastMessage.event().host());
     }
 
     /**

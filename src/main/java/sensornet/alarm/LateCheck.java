@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -60,6 +61,31 @@ final class LateCheck {
         watched.series().filter(series -> series.newest() != null)
                 .forEach(series -> result.whenDue(series.spans.due(), () -> recheck(series, holdBack)));
         return found;
+    }
+
+    /** Returns the new alarm with a clause about the excursions that flapping has suppressed just before it, if there are any. */
+    Alarm withSuppressed(Alarm alarm) {
+        Alarm.Source source = alarm.source();
+        Optional<Rule> rule = result.book.ruleOf(source);
+        long from = alarm.evidence().from();
+        for (WatchedSeries series : watched.series(source.sensor())) {
+            boolean isItsSeries = series.owner.id.equals(source.sensor()) && rule.filter(series::isUnder).isPresent();
+            if (isItsSeries && series.spans.reachPast(from - Alarm.FLAPPING_MS) && values < VALUES_PER_STEP) {
+                String clause = watched.reader.orElse(() -> describeSuppressed(series, rule.get(), from), () -> "", now);
+                return alarm.withText(alarm.sentence().then(clause));
+            }
+        }
+        return alarm;
+    }
+
+    private String describeSuppressed(WatchedSeries series, Rule rule, long alarmFrom) {
+        Pass pass = new Pass(series, List.of(currentTerm(rule)), alarmFrom - Alarm.FLAPPING_MS, alarmFrom);
+        long replayFrom = pass.from - Alarm.FLAPPING_MS - Judge.memoryMs(rule);
+        watched.reader.replay(series, replayFrom, sample -> values < VALUES_PER_STEP && pass.test(sample));
+        Alarm.Source source = rule.source(series.owner.id, "");
+        List<Excursion> suppressed = reported.neverReported(rule, source, pass.trials.getFirst().ended()).stream()
+                .filter(excursion -> reported.isLeftTo(alarmFrom, source, excursion)).toList();
+        return suppressed.isEmpty() ? "" : ". Before that, it" + describe(rule, suppressed);
     }
 
     private void recheck(WatchedSeries series, BiConsumer<WatchedSeries, List<Assessment.Late>> holdBack) {
@@ -157,8 +183,7 @@ final class LateCheck {
     /** Returns the series' current value rules, followed by rules that were edited or removed after the oldest row to recheck. */
     private List<Term> terms(WatchedSeries series) {
         List<Term> terms = new ArrayList<>();
-        series.rules().onValues()
-                .forEach(rule -> terms.add(new Term(rule, result.book.identity(rule), result.book.addedAt(rule, now), Now.NEVER)));
+        series.rules().onValues().forEach(rule -> terms.add(currentTerm(rule)));
         long from = series.toSteady(series.spans.from());
         if (from < series.owner.sensor().rulesSince) {
             allRules = allRules != null ? allRules : ValidityPeriod.all(logbook, Set.of(AlarmBook.RULE), now.wall());
@@ -170,6 +195,10 @@ final class LateCheck {
                     .ifPresent(terms::add));
         }
         return terms;
+    }
+
+    private Term currentTerm(Rule rule) {
+        return new Term(rule, result.book.identity(rule), result.book.addedAt(rule, now), Now.NEVER);
     }
 
     private long monitoredFrom(WatchedSeries series, List<Term> terms) {
@@ -264,11 +293,10 @@ final class LateCheck {
 
     private Assessment.Late late(WatchedSeries series, Term term, List<Excursion> group) {
         Rule rule = term.rule();
-        Excursion first = Collections.min(group, Comparator.comparingLong(Excursion::since));
+        Excursion first = earliest(group);
         Excursion last = group.getLast();
-        double worst = group.stream().mapToDouble(Excursion::worst).reduce(Double.NaN, rule::worse);
-        String text = series.subject() + Sentences.past(rule, worst, howOften(group) + " from " + result.clock(first.since()) + " to "
-                + result.clock(last.end()), result.scale);
+        double worst = worst(rule, group);
+        String text = series.subject() + describe(rule, group);
         Alarm.Source source = rule.source(series.owner.id, "");
         Alarm alarm = result.alarm(source, term.identity() + " late " + first.first().time(), first.since(),
                 new Alarm.Evidence(worst, worst, first.first().time(), last.last().mark()), Wording.of(text));
@@ -276,6 +304,19 @@ final class LateCheck {
                 new Alarm.Evidence(series.newest().value(), worst, first.first().time(), last.last().mark()),
                 alarm.sentence().then(Wording.NOW_IT_IS).thenValue(PairMessageText.at(series, result), series.measuredAt()));
         return new Assessment.Late(alarm, ending, reported.isFlapping(source, first));
+    }
+
+    private String describe(Rule rule, List<Excursion> group) {
+        String when = howOften(group) + " from " + result.clock(earliest(group).since()) + " to " + result.clock(group.getLast().end());
+        return Sentences.past(rule, worst(rule, group), when, result.scale);
+    }
+
+    private static Excursion earliest(List<Excursion> group) {
+        return Collections.min(group, Comparator.comparingLong(Excursion::since));
+    }
+
+    private static double worst(Rule rule, List<Excursion> group) {
+        return group.stream().mapToDouble(Excursion::worst).reduce(Double.NaN, rule::worse);
     }
 
     private static String howOften(List<Excursion> group) {

@@ -115,11 +115,16 @@ final class ReportedExcursions {
 
     /**
      * Returns whether a short excursion lies between two alarms of a flapping sensor. Such an excursion needs no message of its own,
-     * because the second alarm, which was delayed for flapping, stands for it too.
+     * because the second alarm mentions it; see {@link LateCheck#withSuppressed}.
      */
     private boolean isBetweenTwo(Alarm.Source source, Excursion excursion) {
-        return excursion.end() - excursion.since() <= Alarm.FLAPPING_MS && isFlapping(source, excursion)
-                && spans(source).stream().anyMatch(span -> Assessment.isSoonAfter(span.from(), excursion.last().time()));
+        return spans(source).stream().anyMatch(span -> isLeftTo(span.from(), source, excursion));
+    }
+
+    /** Returns whether flapping leaves the excursion to an alarm that begins at {@code nextFrom} on the sensor's clock. */
+    boolean isLeftTo(long nextFrom, Alarm.Source source, Excursion excursion) {
+        boolean isShort = excursion.end() - excursion.since() <= Alarm.FLAPPING_MS;
+        return isShort && Assessment.isSoonAfter(nextFrom, excursion.last().time()) && isFlapping(source, excursion);
     }
 
     private Collection<Covered> spans(Alarm.Source source) {

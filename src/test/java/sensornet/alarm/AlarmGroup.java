@@ -128,9 +128,14 @@ final class AlarmGroup {
 
     /** Hands over the older half of the missed readings, as in the middle of a slow merge. */
     void deliverHalfOfTheMissedRows() {
-        List<Runnable> half = missed.subList(0, missed.size() / 2);
-        half.forEach(Runnable::run);
-        half.clear();
+        deliverMissedRows(missed.size() / 2);
+    }
+
+    /** Hands over the oldest missed readings. A reading counts once for each host that has missed it. */
+    void deliverMissedRows(int count) {
+        List<Runnable> oldest = missed.subList(0, count);
+        oldest.forEach(Runnable::run);
+        oldest.clear();
     }
 
     void belowQuorum(String... ids) {

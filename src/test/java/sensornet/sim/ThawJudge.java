@@ -4,6 +4,7 @@ import static sensornet.sim.LabJudge.DELAY_MS;
 import static sensornet.sim.LabJudge.FLAPPING_MS;
 import static sensornet.sim.LabJudge.SLACK_MS;
 
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import sensornet.alarm.Notice;
 import sensornet.notify.delivery.ChannelSpec;
 import sensornet.sim.LabWorld.Fact;
@@ -18,6 +21,8 @@ import sensornet.sim.LabWorld.Moment;
 
 /** Checks A2 and A5 for a {@link Lab}: each channel learns of each measured thaw, even if the thaw ended before any host could send. */
 final class ThawJudge {
+    private static final Pattern EARLIER_THAWS = Pattern.compile("Before that, it was above .* from (\\d\\d:\\d\\d) to");
+
     /** A period in which a host measured that its freezer was warm. */
     private static final class Thaw {
         private final String host;
@@ -95,8 +100,14 @@ final class ThawJudge {
 
     void arrives(String channel, Notice notice) {
         if (LabJudge.Topic.of(notice) == LabJudge.Topic.THAW) {
-            received.add(new Received(channel, notice.sensor(), notice.alarm(), notice.since() - wallAtZero));
+            received.add(new Received(channel, notice.sensor(), notice.alarm(), reportedFrom(notice)));
         }
+    }
+
+    /** An alarm may also report the thaws that flapping has suppressed before it. The simulation began at midnight. */
+    private long reportedFrom(Notice notice) {
+        Matcher earlier = EARLIER_THAWS.matcher(notice.text());
+        return earlier.find() ? LocalTime.parse(earlier.group(1)).toSecondOfDay() * Lab.SECOND : notice.since() - wallAtZero;
     }
 
     /** Call this once the faults have ended, and the hosts have had time to send their queued messages. */
