@@ -151,16 +151,32 @@ final class LateCheck {
         }
         Pass pass = new Pass(series, current, upload.from(), upload.latest().time());
         watched.reader.replay(series, upload, pass);
-        // A later reading from a corrected clock ends an excursion that lasted to the upload's end, unless that reading continues it.
         boolean isSuperseded = series.newest().sequence() != upload.latest().sequence();
         long next = Now.NEVER;
         for (Trial trial : pass.trials) {
-            if (isSuperseded && !trial.term().rule().isBad(series.newest().value())) {
-                pass.finish(trial, upload.endedAt());
+            if (!isSuperseded) {
+                adoptIfEarlier(series, trial.judge());
+            } else if (!hasOngoingAlarm(series, trial.term().rule())) {
+                pass.finish(trial, upload.last().arrived());
             }
             next = Math.min(next, report(series, trial.term(), trial.ended()));
         }
         return next;
+    }
+
+    /** The live judge has timed a slow upload by its arrival, and so has missed how long its last excursion has lasted. */
+    private void adoptIfEarlier(WatchedSeries series, Judge replayed) {
+        Judge live = series.judges.of(replayed.rule);
+        if (live != null && !live.hasAlarm() && replayed.nextDecision() < live.nextDecision()) {
+            series.judges.put(replayed);
+            result.lookAgainAtOnce();
+        }
+    }
+
+    /** Returns whether an open alarm stands for an excursion that lasted to an upload's end, because the current value continues it. */
+    private static boolean hasOngoingAlarm(WatchedSeries series, Rule rule) {
+        Judge live = series.judges.of(rule);
+        return live != null && live.hasAlarm() && rule.isBad(series.newest().value());
     }
 
     /**

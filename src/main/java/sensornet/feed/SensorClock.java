@@ -27,6 +27,8 @@ public final class SensorClock {
     public static final long LARGE_OFFSET_MS = 50 * 60_000;
     /** Rows of one burst that lie further apart than this come from different settings of the sensor's clock. */
     public static final long MAX_UPLOAD_MS = 31 * 86_400_000L;
+    /** A pause of this length ends an upload, even of a device that sends one row per request. */
+    public static final long UPLOAD_PAUSE_MS = 2 * 60_000;
     private static final long DAY_MS = 86_400_000;
     private static final long YEAR_MS = 366 * DAY_MS;
     /** A clock without power starts again at 1970 or at this time, the beginning of 2000. */
@@ -55,9 +57,10 @@ public final class SensorClock {
     private long stepTime = NONE;
     private long stepArrival;
     private int slowSteps;
-    /** The latest timestamp in the current burst of misdated readings. */
+    /** The latest timestamp in the current upload of misdated readings, and the timestamp of the one that arrived last. */
     private long latestMisdated = NONE;
-    /** The arrival time of the last reading that was not misdated. */
+    private long previousMisdated = NONE;
+    /** The arrival time of the last reading that was not misdated, or {@link #NONE} if the sensor has paused since. */
     private long plausibleArrival = NONE;
 
     /**
@@ -118,21 +121,28 @@ public final class SensorClock {
 
     /**
      * Within an upload, the latest timestamp wins, since a data logger may send its newest row first. Rows of a reset clock are old if they
-     * follow correctly dated ones: a device that has just set its clock sends its current value, and then its backlog.
+     * follow correctly dated ones without a pause: a device that has just set its clock sends its current value, and then its backlog.
+     * After a pause, the clock was probably reset since the last correct reading.
      */
     private Arrival byArrival(long time, long now) {
-        boolean isInBurst = now - lastArrival < MIN_OBSERVATION_MS;
-        boolean isOlder = isInBurst && time < latestMisdated && latestMisdated - time <= MAX_UPLOAD_MS;
+        long waited = now - lastArrival;
+        boolean hasPaused = waited >= UPLOAD_PAUSE_MS;
+        boolean runsBackwards = !hasPaused && time + 2 * waited < previousMisdated;
+        boolean isInUpload = waited < MIN_OBSERVATION_MS || runsBackwards;
+        boolean isOlder = isInUpload && time < latestMisdated && latestMisdated - time <= MAX_UPLOAD_MS;
         latestMisdated = isOlder ? latestMisdated : time;
+        previousMisdated = time;
+        plausibleArrival = hasPaused ? NONE : plausibleArrival;
         lastArrival = now;
         boolean isBacklog = time + behindMs < now && plausibleArrival > now - LARGE_OFFSET_MS;
         return new Arrival(isOlder || isBacklog ? Kind.OLD : Kind.LIVE, now);
     }
 
-    /** Prevents the next reading from counting as the end of a backlog that began with the earlier ones, however soon it arrives. */
+    /** Prevents the next reading from counting as part of a backlog that began with the earlier ones, however soon it arrives. */
     void endBurst() {
         greatestDelay = 0;
         latestMisdated = NONE;
+        plausibleArrival = NONE;
     }
 
     private Kind late(long delay) {

@@ -35,6 +35,11 @@ class HiddenExcursionTest extends FreezerScenario {
                 .flatMap(order -> Stream.of(false, true).map(isCorrected -> Arguments.of(start, order, isCorrected))));
     }
 
+    /** A device that sends one row per request takes them from one end of its buffer. */
+    static Stream<Arguments> slowUploads() {
+        return uploads().filter(upload -> upload.get()[1] != Order.SHUFFLED);
+    }
+
     private void offlineForTwoHours() throws RuleException {
         watch("freezer above -15 for 15m");
         g.add("freezer silent for 2d");
@@ -43,13 +48,17 @@ class HiddenExcursionTest extends FreezerScenario {
     }
 
     private void uploadFrom(long start, Order order, boolean isCorrected, double... values) {
+        uploadAtPace(10, start, order, isCorrected, values);
+    }
+
+    private void uploadAtPace(long paceMs, long start, Order order, boolean isCorrected, double... values) {
         List<Integer> rows = new ArrayList<>(IntStream.range(0, values.length).boxed().toList());
         if (order == Order.SHUFFLED) {
             Collections.shuffle(rows, new Random(1));
         }
         for (int i : order == Order.NEWEST_FIRST ? rows.reversed() : rows) {
             g.record("c", "freezer", start + i * 10 * MINUTE, Rule.TEMPERATURE, values[i]);
-            g.run(10); // The engine also runs in the middle of the upload.
+            g.run(paceMs); // The engine also runs in the middle of the upload.
         }
         if (isCorrected) {
             g.reports("freezer", -20);
@@ -92,6 +101,86 @@ class HiddenExcursionTest extends FreezerScenario {
         offlineForTwoHours();
         uploadFrom(start, order, isCorrected, -5, -20, -20, -5, -20, -20, -5, -20, -20);
         g.run(HOUR);
+        assertNothingSent();
+    }
+
+    @ParameterizedTest
+    @MethodSource("slowUploads")
+    void thawInAMisdatedUploadOfOneRowPerRequestAlarms(long start, Order order, boolean isCorrected) throws RuleException {
+        offlineForTwoHours();
+        uploadAtPace(5 * SECOND, start, order, isCorrected, THAW);
+        g.run(MINUTE);
+        assertThat(g.news()).hasSize(2).first().asString().startsWith("raised").contains("the worst was 3 °C");
+    }
+
+    @ParameterizedTest
+    @MethodSource("slowUploads")
+    void slowMisdatedUploadThatEndsInAThawAlarmsAtOnce(long start, Order order, boolean isCorrected) throws RuleException {
+        offlineForTwoHours();
+        uploadAtPace(15 * SECOND, start, order, false, -20, -20, -20, -20, -20, -10, -9, -8);
+        g.run(MINUTE);
+        assertThat(g.news()).singleElement().asString().startsWith("raised: freezer is at -8 °C");
+        if (isCorrected) {
+            g.reports("freezer", -20);
+            g.run(6 * MINUTE);
+            assertSentStates("cleared");
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("slowUploads")
+    void openDoorInASlowMisdatedUploadRaisesNothing(long start, Order order, boolean isCorrected) throws RuleException {
+        offlineForTwoHours();
+        uploadAtPace(15 * SECOND, start, order, isCorrected, -20, -5, -20, -20, -5, -20, -20, -5, -20, -20);
+        g.reports("freezer", -20);
+        g.run(HOUR);
+        assertNothingSent();
+    }
+
+    @Test
+    void openDoorRaisesNothingIfTheDeviceSendsItsUptimeInMillisecondsAsSeconds() throws RuleException {
+        offlineForTwoHours();
+        for (int i = 0; i < 20; i++) {
+            g.record("c", "freezer", i * 15_000 * SECOND, Rule.TEMPERATURE, i / 5 == 2 ? -5 : -20);
+            g.run(15 * SECOND);
+        }
+        assertNothingSent();
+    }
+
+    @Test
+    void resetUploadThatEndsInAThawAfterAShortOutageKeepsItsAlarmOpen() throws RuleException {
+        watch("freezer above -15 for 15m");
+        g.add("freezer silent for 2d");
+        g.stops("freezer");
+        g.run(40 * MINUTE);
+        uploadFrom(YEAR_2000, Order.OLDEST_FIRST, false, -20, -10, -9, -8);
+        g.run(10 * MINUTE);
+        assertThat(g.news()).singleElement().asString().startsWith("raised: freezer is at -8 °C");
+    }
+
+    @Test
+    void slowResetBacklogAfterACorrectReadingDoesNotClearAnAlarm() throws RuleException {
+        watch("freezer above -15 for 15m");
+        g.add("freezer silent for 2d");
+        g.reports("freezer", -5);
+        g.run(16 * MINUTE);
+        g.stops("freezer");
+        uploadAtPace(MINUTE, YEAR_2000, Order.OLDEST_FIRST, false, -20, -20, -20, -20, -20, -20);
+        g.run(30 * MINUTE);
+        assertSentStates("raised");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {MINUTE, 100 * SECOND})
+    void deviceWithAResetClockRaisesNoSilenceAlarmAtARestart(long everyMs) throws RuleException {
+        watch("freezer* above -15 for 15m");
+        for (int i = 0; i < 60; i++) {
+            g.run(everyMs);
+            g.record("c", "freezer2", i < 20 ? g.wall("c") : YEAR_2000 + i * everyMs, Rule.TEMPERATURE, -20);
+            if (i == 50) {
+                restartAll();
+            }
+        }
         assertNothingSent();
     }
 
