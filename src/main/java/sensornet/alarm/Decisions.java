@@ -234,6 +234,9 @@ final class Decisions {
             return false;
         }
         long leftAt = gone.at(now) - gone.value();
+        if (result.open(result.key(open.value())).stream().anyMatch(twin -> twin.at(now) >= leftAt)) {
+            return false; // The other side has raised its own alarm for this absence.
+        }
         return leftAt > lastMessage.at(now) && !gone.event().host().equals(lastMessage.event().host());
     }
 
