@@ -139,7 +139,7 @@ class OneIdTwoProbesIT {
             awaitNoFinding(port.peer(), "reading_in_doubt");
             phone.size(390, 844, true);
             phone.open(peers.ask(port.peer(), "link", "--change").out().lines().findFirst().orElseThrow());
-            phone.awaitText("#health", "has two probes.*“Separate”");
+            phone.awaitText("#health", "has two probes[^]*“Separate”");
             phone.awaitText(".tile .probes", "^2 probes$");
             phone.screenshot(Path.of("target", "screenshots", "split.png"));
             phone.press(".tile", "⋯");
