@@ -15,7 +15,6 @@ import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.LogbookFullException;
 import sensornet.logbook.Roster;
-import sensornet.sensor.Sensors;
 import sensornet.sensor.device.WiredProbes;
 import sensornet.store.Archive;
 import sensornet.store.RenameMark;
@@ -27,20 +26,22 @@ import sensornet.store.RenameMark;
 final class RenamedHost implements Logbook.Listener {
     private final PeerConfig config;
     private final Logbook logbook;
+    private final WiredProbes probes;
     private final List<String> formerIds;
     private final AtomicBoolean hasBegun = new AtomicBoolean();
 
-    private RenamedHost(PeerConfig config, Logbook logbook, List<String> formerIds) {
+    private RenamedHost(PeerConfig config, Logbook logbook, WiredProbes probes, List<String> formerIds) {
         this.config = config;
         this.logbook = logbook;
+        this.probes = probes;
         this.formerIds = formerIds;
     }
 
     /** Does nothing unless a rename is unfinished. Call it before the protocol starts. */
-    static void follow(PeerConfig config, Logbook logbook) throws IOException {
+    static void follow(PeerConfig config, Logbook logbook, Path sysfs) throws IOException {
         List<String> formerIds = new RenameMark(config.peerDir()).formerIds();
         if (!formerIds.isEmpty()) {
-            logbook.addListener(new RenamedHost(config, logbook, formerIds));
+            logbook.addListener(new RenamedHost(config, logbook, new WiredProbes(sysfs), formerIds));
         }
     }
 
@@ -52,8 +53,7 @@ final class RenamedHost implements Logbook.Listener {
     }
 
     private void complete() {
-        List<String> connected = new WiredProbes(Sensors.World.real().sysfs()).serials();
-        List<Edit> edits = new ArrayList<>(probeEdits(logbook, formerIds, connected));
+        List<Edit> edits = new ArrayList<>(probeEdits());
         for (String former : formerIds) {
             edits.addAll(Split.afterRename(logbook, former, config.peerId()));
             edits.addAll(FormerHostName.retire(logbook, former, config.peerId()));
@@ -73,8 +73,9 @@ final class RenamedHost implements Logbook.Listener {
      * Returns the edits that assign this host the probes that were added on the dashboard under a former name. Only connected probes count,
      * so that a copy that was mistaken for a renamed host leaves the original its probes.
      */
-    static List<Edit> probeEdits(Logbook logbook, List<String> formerIds, List<String> connected) {
-        String self = logbook.roster().self();
+    private List<Edit> probeEdits() {
+        String self = config.peerId();
+        List<String> connected = probes.serials();
         return ProbeUse.added(logbook.all(ProbeUse.KIND))
                 .filter(use -> formerIds.contains(use.host()) && connected.contains(use.serial()))
                 .map(use -> new ProbeUse(use.serial(), use.state(), use.before(), self, use.id(), use.replaces()))

@@ -1,42 +1,107 @@
 package sensornet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.alarm.AlarmRecords;
+import sensornet.cli.ConfigReader;
+import sensornet.cli.RawOptions;
+import sensornet.cli.UsageException;
 import sensornet.internal.choice.ProbeState;
 import sensornet.internal.choice.ProbeUse;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
+import sensornet.process.Await;
+import sensornet.sensor.device.FakeSysfs;
 import sensornet.store.Archive;
+import sensornet.store.RenameMark;
 
+/** The first startup of lab4, which setup has renamed from lab3. */
 class RenamedHostTest {
     private static final String CONNECTED = "28-00000000000a";
-    private static final String ELSEWHERE = "28-00000000000b";
+    private static final String UNPLUGGED = "28-00000000000b";
+    private static final String OF_ANOTHER_HOST = "28-00000000000c";
 
-    @Test
-    void renamedHostTakesOverOnlyTheAddedProbesThatAreConnectedToIt() {
-        Logbook logbook = new MemoryLogbooks(() -> 0).host("lab4");
-        for (String serial : List.of(CONNECTED, ELSEWHERE)) {
-            logbook.append("", new ProbeUse(serial, ProbeState.ADDED, ProbeState.NEW, "lab3", "lab3-" + serial, "").edit("Added"));
-        }
-        RenamedHost.probeEdits(logbook, List.of("lab3"), List.of(CONNECTED)).forEach(edit -> logbook.append("", edit));
+    @TempDir
+    Path dir;
+    private final MemoryLogbooks group = new MemoryLogbooks(() -> 0);
+    private final Logbook logbook = group.host("lab4");
+    private RenameMark mark;
 
-        assertThat(ProbeUse.of(logbook, CONNECTED))
-                .isEqualTo(new ProbeUse(CONNECTED, ProbeState.ADDED, ProbeState.NEW, "lab4", "lab3-" + CONNECTED, ""));
-        assertThat(ProbeUse.of(logbook, ELSEWHERE).host()).isEqualTo("lab3");
+    @BeforeEach
+    void markTheRename() throws IOException {
+        mark = new RenameMark(dir.resolve("lab4"));
+        Files.writeString(mark.file(), "lab3\n");
+    }
+
+    private void startAndAwaitTheRename() throws UsageException, IOException {
+        List<String> options = List.of("--peer-id=lab4", "--keep-data", "--data-dir=" + dir, "--keep-for=30d",
+                "--archive=" + dir.resolve("archive"));
+        RenamedHost.follow(ConfigReader.read(RawOptions.read(options, Map.of())), logbook, dir.resolve("sys"));
+        group.view("lab4");
+        Await.until("the mark is deleted", () -> {
+            group.settle();
+            return !Files.exists(mark.file());
+        });
+    }
+
+    private void addProbe(String serial, String host) {
+        logbook.append("", new ProbeUse(serial, ProbeState.ADDED, ProbeState.NEW, host, host + "-" + serial, "").edit("Added"));
+    }
+
+    private Path archiveOf(String host) throws IOException {
+        return Files.writeString(Files.createDirectories(dir.resolve("archive")).resolve(Archive.OWNER), host + "\n");
     }
 
     @Test
-    void renamedHostTakesOverOnlyItsOwnArchive(@TempDir Path archive) throws IOException {
-        Path owner = Files.writeString(archive.resolve(Archive.OWNER), "lab3\n");
-        Archive.takeOver(archive, List.of("lab2"), "lab5");
-        assertThat(owner).hasContent("lab3");
-        Archive.takeOver(archive, List.of("lab3"), "lab4");
-        assertThat(owner).hasContent("lab4");
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sysfs")
+    void renamedHostTakesOverOnlyItsOwnAddedProbesThatAreConnected() throws Exception {
+        addProbe(CONNECTED, "lab3");
+        addProbe(UNPLUGGED, "lab3");
+        addProbe(OF_ANOTHER_HOST, "lab2");
+        FakeSysfs sysfs = new FakeSysfs(dir.resolve("sys"));
+        sysfs.hwmon(0, CONNECTED, "w1_slave_temp", "temp1_input", "4000");
+        sysfs.hwmon(1, OF_ANOTHER_HOST, "w1_slave_temp", "temp1_input", "4000");
+        startAndAwaitTheRename();
+
+        assertThat(ProbeUse.of(logbook, CONNECTED))
+                .isEqualTo(new ProbeUse(CONNECTED, ProbeState.ADDED, ProbeState.NEW, "lab4", "lab3-" + CONNECTED, ""));
+        assertThat(ProbeUse.of(logbook, UNPLUGGED).host()).isEqualTo("lab3");
+        assertThat(ProbeUse.of(logbook, OF_ANOTHER_HOST).host()).isEqualTo("lab2");
+    }
+
+    @Test
+    void renamedHostRetiresItsOldNameAndTakesOverItsArchive() throws Exception {
+        Path owner = archiveOf("lab3");
+        startAndAwaitTheRename();
+        assertThat(AlarmRecords.isRetired(logbook, "lab3")).isTrue();
+        Await.until("lab4 owns the archive", () -> contentOf(owner.toFile()).equals("lab4\n"));
+    }
+
+    @Test
+    void archiveOfAnotherHostIsNotTakenOver() throws IOException {
+        Path owner = archiveOf("lab2");
+        Archive.takeOver(owner.getParent(), mark.formerIds(), "lab4");
+        assertThat(owner).hasContent("lab2");
+    }
+
+    @Test
+    void existingDirectoryOfTheNewNameIsUsedAndTheOldOneStays() throws IOException {
+        for (String host : List.of("lab3", "lab4")) {
+            Files.writeString(Files.createDirectories(dir.resolve(host)).resolve("journal"), host);
+        }
+        mark.moveData();
+        assertThat(dir.resolve("lab3/journal")).hasContent("lab3");
+        assertThat(dir.resolve("lab4/journal")).hasContent("lab4");
     }
 }

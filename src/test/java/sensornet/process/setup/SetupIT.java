@@ -27,6 +27,7 @@ import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
 import sensornet.process.TerminalSession;
 import sensornet.process.WalkSite;
+import sensornet.store.RenameMark;
 import sensornet.tls.GroupKey;
 
 /** Setup around a start of the service, on one host. As in {@code WalkIT}, the test starts the peer in place of systemd. */
@@ -362,6 +363,21 @@ class SetupIT {
         }
         assertEquals(before, Files.readString(etc.resolve("peer.env")));
         assertFalse(Files.exists(copy));
+    }
+
+    @Test
+    void renameThatFailsToStartIsTakenBackWithItsData() throws IOException {
+        firstSetup("");
+        Files.createFile(Files.createDirectories(etc.resolve("data/a")).resolve("journal"));
+        Files.createFile(etc.resolve("restarting"));
+        try (TerminalSession setup = setup("--yes --peer-id b --copy=false")) {
+            setup.await("Starting");
+            new RenameMark(etc.resolve("data/b")).moveData(); // The peer does this before it can fail.
+            Files.move(etc.resolve("restarting"), etc.resolve("broken"));
+            setup.await("the old options were restored").awaitExit(1);
+        }
+        new RenameMark(etc.resolve("data/a")).moveData();
+        assertTrue(Files.exists(etc.resolve("data/a/journal")));
     }
 
     @Test
