@@ -118,7 +118,7 @@ public final class HostClashes {
             return Optional.empty();
         }
         List<Clash> clashes = clashes(sensor).stream().filter(clash -> clash.isWide || !isUpload).toList();
-        clashes.stream().findFirst().ifPresent(clash -> report(sensor, clash.otherHost));
+        clashes.stream().findFirst().ifPresent(clash -> report(sensor, clash.otherHost, isUpload));
         return clashes.stream().filter(clash -> clash.isOverdue || self.startedEarlier.test(clash.otherHost))
                 .map(clash -> Source.host(clash.otherHost)).findFirst();
     }
@@ -129,13 +129,15 @@ public final class HostClashes {
                 .map(each -> new Clash(each.getKey().otherHost, each.getValue().isWide(), each.getValue().isOverdue())).toList();
     }
 
-    private void report(String sensor, String other) {
+    private void report(String sensor, String other, boolean isUpload) {
         String earlier = self.startedEarlier.test(other) ? other : self.id;
         String later = earlier.equals(other) ? self.id : other;
+        String remedy = isUpload ? "give the device that sends to " + later + " another id in its URL or its messages"
+                : "on " + later + ", give its source another id with sudo peer setup";
         Finding finding = Finding.trouble("reading_in_doubt", sensor,
                 sensor + " comes from two probes, so a thaw at one can go unnoticed. The hosts " + earlier + " and " + later
                         + " record different values under one id",
-                "on " + later + ", give its source another id with sudo peer setup, and give that sensor a limit");
+                remedy + ", and give that sensor a limit");
         choices.doubtWhile("two hosts", finding, () -> !clashes(sensor).isEmpty() && !choices.splits().wasSplit(sensor));
     }
 }

@@ -162,6 +162,14 @@ class HostClashesTest {
     }
 
     @Test
+    void clashOfUploadsAsksToChangeTheDeviceAndNotTheListener() {
+        hosts.remove("b");
+        source = SplittingHost.LISTENER;
+        rounds(10, i -> -80, i -> -35);
+        assertThat(findings("a")).singleElement().asString().contains("give the device that sends to b another id");
+    }
+
+    @Test
     void hiddenSensorIsNotSplit() {
         group.host("a").append("anna", Edit.put("hide", "fz", Map.of()));
         rounds(100, i -> -80, i -> -35);
