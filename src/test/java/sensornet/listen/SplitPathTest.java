@@ -83,6 +83,17 @@ class SplitPathTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {"{`mac`:`a`,`temp`:%d};{`id`:`b`,`temp`:%d}", "{`temp`:%d};{`id`:`b`,`temp`:%d}",
+        "{`id`:`b`,`temp`:%d};{`temp`:%d}"})
+    void probesOfDifferentMakesAreSplitOnceTheirValuesDiffer(String one, String other) {
+        postRounds(30, one.formatted(-80), other.formatted(-80));
+        assertThat(ids).containsExactly("fz");
+        assertThat(choices.doubts()).isEmpty();
+        assertThat(postRounds(6, one.formatted(-80), other.formatted(-35))).doesNotHaveDuplicates().contains("fz");
+        assertThat(ids).hasSize(2);
+    }
+
     @Test
     void probesWithEqualValuesAreReportedButNotSplit() {
         postRounds(30, probe("a", -20), probe("b", -20));

@@ -28,7 +28,10 @@ public record Split(String original, Source source, Source keeper, String id) {
 
         /** Returns a phrase such as "host lab2" or "the probe with mac a4c138". */
         public String label() {
-            return (field.isEmpty() ? "host " : "the probe with " + field + ' ') + value;
+            if (field.isEmpty()) {
+                return "host " + value;
+            }
+            return value.isEmpty() ? "the probe without " + field : "the probe with " + field + ' ' + value;
         }
 
         String key(String sensor) {

@@ -9,6 +9,8 @@ import sensornet.internal.quantity.ValueKind;
 
 /** Compares the values of the ids that fill one column. Each id is compared with the oldest one that still reports. Not thread-safe. */
 final class ValuesById {
+    /** Stands for the readings that lack the field. They cannot be given another sensor id, so they count as the oldest. */
+    static final String NO_ID = "";
     /** An id that has come this often in a row is not the number of a message. */
     private static final int STEADY_READINGS = 3;
 
@@ -18,18 +20,25 @@ final class ValuesById {
 
     private final ColumnMeaning column;
     /** The ids in the order in which they first came. */
-    private final Map<String, Turn> turns = BoundedMap.of(IdAlternation.MAX_IDS);
+    private final Map<String, Turn> turns = BoundedMap.of(IdAlternation.MAX_IDS + 1);
     private long position;
+    private String latestId = NO_ID;
     private int readingsInARow;
 
     ValuesById(ColumnMeaning column) {
         this.column = column;
+        addWithoutId(Double.NaN);
+    }
+
+    void addWithoutId(double value) {
+        turns.put(NO_ID, new Turn(++position, value, NO_ID, ValueGap.NONE));
     }
 
     /** Notes a reading. Returns the older id that it has taken turns with, if their values prove two probes. */
     Optional<String> add(String id, double value) {
-        Turn before = turns.getOrDefault(id, new Turn(Long.MAX_VALUE, value, "", ValueGap.NONE));
-        readingsInARow = before.position == position ? Math.min(readingsInARow + 1, STEADY_READINGS) : 1;
+        Turn before = turns.getOrDefault(id, new Turn(Long.MAX_VALUE, value, NO_ID, ValueGap.NONE));
+        readingsInARow = id.equals(latestId) ? Math.min(readingsInARow + 1, STEADY_READINGS) : 1;
+        latestId = id;
         position++;
         Optional<String> older = turns.keySet().stream().takeWhile(each -> !each.equals(id))
                 .filter(each -> turns.get(each).position > before.position).findFirst();
