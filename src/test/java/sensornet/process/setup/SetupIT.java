@@ -33,13 +33,6 @@ import sensornet.tls.GroupKey;
 /** Setup around a start of the service, on one host. As in {@code WalkIT}, the test starts the peer in place of systemd. */
 class SetupIT {
     private static final String TOPIC = "sensornet-\\w{20}";
-    private static final String SYSTEMCTL = """
-            #!/bin/sh
-            echo "$PWD/peer.env"
-            [ "$1" = restart ] || exit 0
-            for i in $(seq 600); do [ -e restarting ] || break; sleep 0.1; done
-            [ ! -e broken ]
-            """;
 
     @RegisterExtension
     final Peers peers = new Peers();
@@ -57,7 +50,7 @@ class SetupIT {
     /** The other methods then mean that host. */
     private void install(String host) throws IOException {
         etc = Files.createDirectories(peers.dir().toAbsolutePath().resolve("etc-" + host));
-        assertTrue(Files.writeString(etc.resolve("systemctl"), SYSTEMCTL).toFile().setExecutable(true));
+        SlowSystemctl.installIn(etc);
         Files.writeString(etc.resolve("peer.env"), "PEER_PEER_ID=" + host + "\nPEER_DATA_DIR=" + etc.resolve("data")
                 + "\nPEER_BROADCAST_PORT=" + peers.broadcastPort() + "\n");
     }
