@@ -68,8 +68,9 @@ public final class Gate {
             spells.good("answer", "it measures");
             before = measured;
         }
-        String temperature = nothing ? "" : pass(r, Quantity.TEMPERATURE, calibrated);
+        // This comes before the refusal, which another thread may report at once, with the remedy that fits.
         isTooCold = measured != null && ranges.get().isTooColdForDs18b20(measured);
+        String temperature = nothing ? "" : pass(r, Quantity.TEMPERATURE, calibrated);
         String humidity = nothing ? "" : pass(r, Quantity.HUMIDITY, null);
         String pressure = pass(r, Quantity.PRESSURE, null);
         if (temperature.equals(r.temperature()) && humidity.equals(r.humidity()) && pressure.equals(r.pressure())
