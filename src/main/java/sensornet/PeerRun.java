@@ -121,7 +121,11 @@ final class PeerRun {
     private void notifyFailure(String reason) {
         GroupView group = peer.protocol().group();
         String id = config.peerId();
-        if (group.isDuplicate()) {
+        boolean isDuplicate;
+        synchronized (group) {
+            isDuplicate = group.isDuplicate();
+        }
+        if (isDuplicate) {
             String text = "A second computer at " + group.self().host() + " has the name " + id + ", so that computer records nothing."
                     + " The other " + id + " keeps running. On the copy, run 'sudo peer setup --peer-id NEW-NAME'. Details: " + reason;
             peer.alarms().notifyFailure("host " + id + " duplicate", text, reason, exitMarks());

@@ -44,9 +44,9 @@ public final class Splits {
     private record Known(Map<String, String> bySource, Map<String, String> originals, boolean hasOwnHost) {
     }
 
-    private Logbook logbook;
-    private Naming naming;
-    private Set<String> optionIds = Set.of();
+    private volatile Logbook logbook;
+    private volatile Naming naming;
+    private volatile Set<String> optionIds = Set.of();
     private volatile Known known = new Known(Map.of(), Map.of(), false);
 
     /** @param idsOfOptions the ids of this host's {@code --sensor} options */
