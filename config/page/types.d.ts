@@ -93,6 +93,7 @@ interface Board {
 
 /** An entry of /alarms/history. */
 interface PastAlarm {
+  earlier_sensor?: string | null;
   alarm: string;
   rule: string;
   kind: string;

@@ -16,6 +16,7 @@ import sensornet.logbook.LostEvents;
  */
 final class AlarmBook {
     static final String RULE = "rule";
+    static final String NAME = "name";
     static final String RAISED = "alarm.raised";
     static final String CLEARED = "alarm.cleared";
     static final String REMINDER = "alarm.reminder";
@@ -89,6 +90,8 @@ final class AlarmBook {
     final LogbookTable<String> disks = new LogbookTable<>("host.disk", e -> Optional.of(e.field("warning")));
     /** The unacknowledged losses of logbook events. Each value is the host that lost the events. */
     final LogbookTable<String> losses = new LogbookTable<>(LostEvents.KIND, e -> Optional.of(e.host()));
+    /** Whether each named probe came from another sensor when it got its name, by probe id. */
+    private final LogbookTable<Boolean> namings = new LogbookTable<>(NAME, e -> Optional.of(e.field(RuleTransfer.MOVED).equals("true")));
 
     private static LogbookTable<String> hosts(String kind) {
         return new LogbookTable<>(kind, e -> Optional.of(e.key()));
@@ -105,7 +108,7 @@ final class AlarmBook {
 
     void read(Logbook logbook, Now now, boolean isWitness) {
         for (LogbookTable<?> table : List.of(rules, endMessages, raised, cleared, usedIds, reminders, acks, snoozes, permanent, gone,
-                retired, disks, stillOpen, metadata, starts, restartWaits, losses, recorded, held, outages)) {
+                retired, disks, stillOpen, metadata, starts, restartWaits, losses, recorded, held, outages, namings)) {
             table.read(logbook, now, isWitness);
         }
     }
@@ -116,11 +119,16 @@ final class AlarmBook {
 
     /** Returns the rules in the order in which {@code alarm list} numbers them. An edited rule keeps its position. */
     Stream<LogbookEntry<Rule>> rulesInOrder() {
-        return rules.all().stream().sorted(Comparator.comparingLong(AlarmBook::position));
+        return rules.all().stream().sorted(Comparator.comparingLong(rule -> position(rule.event())));
     }
 
-    static long position(LogbookEntry<Rule> rule) {
-        return rule.event().field("place").isEmpty() ? rule.event().clock() : Alarm.longField(rule.event(), "place");
+    static long position(LogbookEvent rule) {
+        return rule.field("place").isEmpty() ? rule.clock() : Alarm.longField(rule, "place");
+    }
+
+    /** Returns the steady time at which the probe came from another sensor, or {@link Now#LONG_AGO} if it did not. */
+    long movedAt(String id, Now now) {
+        return namings.has(id) && namings.get(id).value() ? namings.get(id).at(now) : Now.LONG_AGO;
     }
 
     boolean isDiscarded(String id, SensorNames names) {

@@ -85,7 +85,8 @@ record RuleChanges(AlarmWatcher watcher, AlarmBook book, RuleSubjects subjects, 
     List<Edit> edits(Rule old, Rule rule, String bearer) {
         String words = quoted(rule.withBearer(bearer));
         if (old != null) {
-            return RuleEdit.edits(book, book.rules.get(old.text()), rule, bearer, "Changed the rule " + quoted(old) + " to " + words);
+            return RuleEdit.edits(book.rules.get(old.text()).event(), rule.text(),
+                    Map.of(Edit.SUMMARY, "Changed the rule " + quoted(old) + " to " + words, "bearer", bearer));
         }
         return List.of(book.rules.put(rule.text(), Map.of(Edit.SUMMARY, "Added the rule " + words, "bearer", bearer)));
     }

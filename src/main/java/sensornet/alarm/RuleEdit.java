@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import sensornet.logbook.Edit;
+import sensornet.logbook.LogbookEvent;
 
 /** Replaces a rule with its edited version, and transfers open alarms to the new rule if they still apply under it. */
 final class RuleEdit {
@@ -15,10 +16,10 @@ final class RuleEdit {
     }
 
     /** Adds the new rule before removing the old one, so that a crash in between leaves no sensor unmonitored. */
-    static List<Edit> edits(AlarmBook book, LogbookEntry<Rule> old, Rule rule, String bearer, String summary) {
-        String was = old.value().text();
-        return List.of(book.rules.put(rule.text(), Map.of(Edit.SUMMARY, summary, "bearer", bearer,
-                WAS, was, "place", Long.toString(AlarmBook.position(old)))), book.rules.forget(was));
+    static List<Edit> edits(LogbookEvent old, String text, Map<String, String> fields) {
+        Map<String, String> all = new HashMap<>(fields);
+        all.putAll(Map.of(WAS, old.key(), "place", Long.toString(AlarmBook.position(old))));
+        return List.of(Edit.put(AlarmBook.RULE, text, all), Edit.remove(AlarmBook.RULE, old.key()));
     }
 
     /** Returns the rule that replaced the open alarm's rule, or empty if that rule was not edited. */

@@ -160,7 +160,8 @@ final class SeriesReader {
     }
 
     /**
-     * Passes the series' values to the sink in time order, starting at {@code from} on the sensor's clock. Skips imported rows.
+     * Passes the series' values to the sink in time order, starting at {@code from} on the sensor's clock. Skips imported rows, and
+     * rows from when the probe belonged to another sensor.
      *
      * @return false if the sink returned false, or if the span has so many rows that reading them would delay other alarms
      * @throws UncheckedIOException if the history cannot be read
@@ -181,9 +182,9 @@ final class SeriesReader {
             long time = row.millis();
             double value = state.next(time, series.owner.value(row, series));
             boolean isBeforeNewest = time < newest.time() || row.sequence() < newest.sequence();
-            boolean counts = !Double.isNaN(value) && !lookback.imported().contains(row.sensor(), time)
-                    && row.sequence() >= firstSequence && isBeforeNewest;
             long heard = newest.heard() - (newest.time() - time);
+            boolean isOwn = !lookback.imported().contains(row.sensor(), time) && !series.owner.wasElsewhere(heard);
+            boolean counts = !Double.isNaN(value) && isOwn && row.sequence() >= firstSequence && isBeforeNewest;
             return ++rows[0] <= MAX_REPLAYED_ROWS
                     && (!counts || sink.test(new Sample(row.sequence(), time, value, heard, newest.arrived(), false)));
         }) && sink.test(newest);

@@ -44,10 +44,11 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         Rule rule = known.rule;
         Sample newest = series.newest();
         boolean isOpen = !result.open(key).isEmpty();
-        Judge judge = known;
-        if (!isOpen && known.needsReplay() && result.isDue(known.nextDecision())) {
-            judge = series.judges.put(known.afterReplay(watched.reader.judge(series, rule, Now.NEVER, now)));
+        if (!isOpen && series.owner.wasElsewhere(newest.heard())) {
+            series.awaitNextValue();
+            return Optional.empty();
         }
+        Judge judge = isOpen ? known : upToDate(series, known);
         Excursion current = judge.current();
         if (current == null || !series.hasValueToJudge() || result.isOutdated(key, series.owner.id, current.last(), watched.reader)) {
             return Optional.empty();
@@ -68,6 +69,17 @@ record ValueCheck(WatchList watched, Assessment result, Now now) {
         result.lookAgainAt(raiseAt);
         boolean isDue = result.isDue(raiseAt);
         return isDue || isOpen ? Optional.of(new Breach(series, judge, current, isDue)) : Optional.empty();
+    }
+
+    /** Rebuilds the judge if its excursion began in another sensor, or if it has missed rows and is about to raise an alarm. */
+    private Judge upToDate(WatchedSeries series, Judge known) {
+        if (known.current() != null && series.owner.wasElsewhere(known.current().first().heard())) {
+            return series.judges.put(watched.reader.judge(series, known.rule, Now.NEVER, now));
+        }
+        if (known.needsReplay() && result.isDue(known.nextDecision())) {
+            return series.judges.put(known.afterReplay(watched.reader.judge(series, known.rule, Now.NEVER, now)));
+        }
+        return known;
     }
 
     /** Reports one alarm for a sensor's breaches. It shows the worst value, preferring probes that still report. */

@@ -1,5 +1,6 @@
 package sensornet.http;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,8 @@ import sensornet.catalog.Catalog;
 import sensornet.findings.ChannelFindings;
 import sensornet.internal.quantity.TemperatureScale;
 import sensornet.internal.rules.RuleSuggestion;
+import sensornet.internal.timeline.SensorLife;
+import sensornet.internal.timeline.SensorTimeline;
 import sensornet.json.JsonWriter;
 import sensornet.notify.ChannelHealth;
 import sensornet.notify.Receipt;
@@ -178,12 +181,12 @@ final class AlarmJson {
         return json.endArray().endObject().toString();
     }
 
-    static String history(List<AlarmRecords.PastAlarm> alarms, Map<String, String> names, TemperatureScale scale) {
+    static String history(List<AlarmRecords.PastAlarm> alarms, SensorTimeline timeline, Map<String, String> names, TemperatureScale scale) {
         JsonWriter json = new JsonWriter().beginObject().member("show_in", scale.name()).name("alarms").beginArray();
         List<AlarmRecords.PastAlarm> outages = AlarmRecords.outages(alarms);
         for (AlarmRecords.PastAlarm past : alarms) {
             Alarm end = past.ending();
-            begin(json, past.alarm()).member("state", state(past))
+            begin(json, past.alarm()).member("earlier_sensor", earlierSensor(past, timeline)).member("state", state(past))
                     .member("raised", past.raised() == 0 ? null : time(past.raised()))
                     .member("until", end == null ? null : time(end.since() + end.lastedMs()))
                     .member("worst", (end == null ? past.alarm() : end).evidence().worst())
@@ -194,6 +197,19 @@ final class AlarmJson {
             json.endArray().endObject();
         }
         return names(json.endArray(), names).endObject().toString();
+    }
+
+    /** Returns the name of the sensor that had this alarm if its probe has moved to another sensor since, or else null. */
+    private static String earlierSensor(AlarmRecords.PastAlarm past, SensorTimeline timeline) {
+        String id = past.alarm().source().sensor();
+        if (id.isEmpty() || past.ending() == null) {
+            return null;
+        }
+        try {
+            return timeline.earlierSensor(id, Math.max(past.raised(), past.alarm().since())).map(SensorLife::name).orElse(null);
+        } catch (IOException e) {
+            return null; // A damaged CSV file must not make the past alarms unavailable.
+        }
     }
 
     private static String state(AlarmRecords.PastAlarm past) {

@@ -30,6 +30,7 @@ final class QueryHandler implements HttpHandler {
     private static final int MOST_POINTS = 10_000;
     private static final int POINTS = 100;
     private static final long WAIT_MS = 5_000;
+    private static final String BY_NAME = " (to ask by a current or former name, use peer export)";
     /** So that 0.1 and 0.2 have the mean 0.15. */
     static final MathContext DIGITS = new MathContext(12);
 
@@ -56,7 +57,7 @@ final class QueryHandler implements HttpHandler {
             try {
                 answer(exchange, question, csv, gaps);
             } catch (NoSuchFileException e) {
-                Answers.text(exchange, 404, "no sensor with the id " + question.sensor() + " has readings\n");
+                Answers.text(exchange, 404, "no sensor with the id " + question.sensor() + " has readings" + BY_NAME + "\n");
             }
         });
     }
@@ -93,7 +94,7 @@ final class QueryHandler implements HttpHandler {
 
     private static SensorHistory.Question question(Query query) throws Query.Refused {
         String sensor = query.text("sensor", "");
-        check(Ids.isId(sensor), query, "sensor", "the id of a sensor");
+        check(Ids.isId(sensor), query, "sensor", "the id of a sensor" + (sensor.isEmpty() ? "" : BY_NAME));
         String quantity = query.text("quantity", null);
         check(quantity == null || QuantityNames.isName(quantity) || QuantityNames.COLUMNS.contains(quantity), query, "quantity",
                 "the name of a column such as temperature_c");

@@ -97,10 +97,17 @@ final class SensorSection {
                         + (period.contains(stint.to()) ? " until " + period.moment(stint.to()) : "")).collect(Collectors.joining());
     }
 
+    private String formerNames() {
+        return sensor.life().formerNames(period.from(), period.to()).entrySet().stream()
+                .map(name -> "This sensor was called " + isolated(name.getValue()) + " until " + period.moment(name.getKey()) + ". ")
+                .collect(Collectors.joining());
+    }
+
     private String facts(QuantityText text) {
         QuantitySummary summary = text.summary();
         Figures total = summary.total();
         String facts = ids().equals(sensor.name()) ? "" : "Recorded as " + html(ids()) + ". ";
+        facts += formerNames();
         if (total.recordedSince().isPresent()) {
             facts += "This sensor has been recorded since " + period.moment(total.recordedSince().getAsLong()) + ". ";
         }

@@ -47,8 +47,9 @@ const needsAcknowledgement = alarm => !alarm.acknowledgements.length && !alarm.c
 const timeText = time => moment(Date.parse(time), now());
 
 /** @param {PastAlarm} alarm */
-function subjectOf({outage, sensor, host}) {
+function subjectOf({outage, sensor, host, earlier_sensor: earlier}) {
   if (outage) return 'Network outage';
+  if (earlier) return withProbeLabels(earlier);
   if (sensor) return withProbeLabels(sensorOf(sensor)?.name ?? sensorNames.get(sensor) ?? sensor);
   return host ? 'Host ' + host : 'The group';
 }
@@ -82,7 +83,7 @@ export function textsOf(alarm) {
   const isEndUnknown = !alarm.raised && alarm.acknowledgements.length > 0;
   return {
     subject: subjectOf(alarm),
-    place: alarm.outage ? '' : sensorOf(alarm.sensor)?.place ?? '',
+    place: alarm.outage || alarm.earlier_sensor ? '' : sensorOf(alarm.sensor)?.place ?? '',
     ending: endingOf(alarm),
     start: timeText(alarm.since),
     duration: (isEndUnknown ? 'at least ' : '') + length((Date.parse(alarm.until) - Date.parse(alarm.since)) / 1000),

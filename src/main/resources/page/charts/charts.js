@@ -154,7 +154,7 @@ async function load(sensors, quantities) {
   found.stats = state.sensor ? await loadStats(state.sensor, quantities.filter(hasLines), found) : new Map();
   found.listed = state.sensor ? [...await allNotes(sensors[0]), ...found.notes] : found.notes;
   found.calibrations = await calibrationMarks(sensors, found);
-  found.alarms = [...past.filter(alarm => alarm.until), ...board.alarms]
+  found.alarms = [...past.filter(alarm => alarm.until && !alarm.earlier_sensor), ...board.alarms]
     .map(alarm => ({...alarm, sensor: canonical(alarm.sensor), quantity: columnInAlarm(alarm),
       from: Date.parse(alarm.since), to: alarm.until ? Date.parse(alarm.until) : found.to}));
   return found;

@@ -1,6 +1,6 @@
 // Saves the names and places that a user types. A probe that gets the name of another sensor becomes one of that sensor's probes.
 
-import {commit, done, field, form} from '../common/dialog.js';
+import {check, commit, done, field, form} from '../common/dialog.js';
 import {button, make} from '../common/dom.js';
 import {durationOf} from '../alarms/limitfields.js';
 import {addRule, limitText, quoted} from '../alarms/ruleform.js';
@@ -116,25 +116,33 @@ export function confirmSameSensor(name, save, goBack) {
 
 /** @typedef {{id: string, ids: string[], name: string}} Renamed */
 
-/** @type {(renamed: Renamed, name: string, namesake?: Sensor) => Promise<void>} An empty name removes the name. */
-async function saveName({id, ids, name: before}, name, namesake) {
+/** @type {(renamed: Renamed, name: string, hasMoved: boolean, namesake?: Sensor) => Promise<void>} An empty name removes the name. */
+async function saveName({id, ids, name: before}, name, hasMoved, namesake) {
   const isOne = ids.length === 1, sensor = isOne ? id : before;
   // The newest place of any probe applies to the whole sensor. The renamed probe keeps its own entry, for an Undo or Separate.
   if (namesake?.place) await tell('place', {pattern: name, place: namesake.place});
   const canGoBack = isOne || name && !namesake;
   const back = isOne && before === id ? {sensor, undo: true} : {sensor: isOne ? id : name, name: before};
-  await commit('name', name ? {sensor, name} : {sensor, undo: true}, canGoBack ? ['name', back] : null);
+  await commit('name', {sensor, name, undo: !name, from_now: hasMoved}, canGoBack ? ['name', back] : null);
 }
 
-/** @type {(renamed: Renamed, typed?: string) => void} */
-export function rename(renamed, typed) {
+/** @type {(id: string) => Promise<boolean>} A sensor is usually restored from retirement to reuse its probe elsewhere. */
+function wasRetiredLately(id) {
+  return ask('catalog').then((/** @type {{lately_retired: string[]}} */ catalog) => catalog.lately_retired.includes(id), () => false);
+}
+
+/** @type {(renamed: Renamed, typed?: string, hasMoved?: boolean) => Promise<void>} */
+export async function rename(renamed, typed, hasMoved) {
   const {id, ids, name: before} = renamed, current = ids.length === 1 && before === id ? '' : before;
+  const moved = check('moved', `The probe has moved to another appliance. Its earlier readings stay with ${before}.`);
+  moved.querySelector('input').checked = hasMoved ?? await wasRetiredLately(id);
   form({title: 'Rename ' + before, action: 'Rename',
     fields: [field('Name', make('input', {name: 'name', maxlength: 100, autocomplete: 'off', value: typed ?? current}),
-      'Two probes with the same name count as one sensor. Leave this empty to remove the name.')],
+      'Two probes with the same name count as one sensor. Leave this empty to remove the name.'), moved],
     async send(/** @type {Record<string, string>} */ values) {
       const name = normalized(values.name), namesake = name && name !== before ? await namesakeOf(id, name) : undefined;
-      if (namesake) confirmSameSensor(name, () => saveName(renamed, name, namesake), () => rename(renamed, name));
-      else await saveName(renamed, name);
+      const save = () => saveName(renamed, name, 'moved' in values, namesake);
+      if (namesake) confirmSameSensor(name, save, () => rename(renamed, name, 'moved' in values));
+      else await save();
     }});
 }

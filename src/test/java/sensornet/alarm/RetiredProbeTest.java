@@ -54,6 +54,24 @@ class RetiredProbeTest {
     }
 
     @Test
+    void renamingTheNewSensorKeepsItsRuleAndLeavesTheNameWithTheRetiredOne() {
+        replace();
+        assertEquals("Vaccines is now called Sera", lab.name("Vaccines", "Sera"));
+        assertEquals(List.of("Vaccines", "Sera"), List.of(lab.catalog().name("lab1-2"), lab.catalog().name("lab1-3")));
+        assertOnlyTheNewProbeIsMonitored();
+    }
+
+    @Test
+    void openAlarmOfTheNewSensorSurvivesItsRename() {
+        replace();
+        lab.reads("lab1-3", 0);
+        assertEquals(List.of("lab1-3"), lab.raised());
+        lab.name("Vaccines", "Sera");
+        assertEquals(List.of("lab1-3"), lab.raised());
+        assertEquals(1, lab.group.board("lab1").alarms().size());
+    }
+
+    @Test
     void ruleStoredByAnOlderReleaseForTheReplacementLeavesTheOldProbeRetired() {
         replace();
         lab.group.member("lab2").logbook.append("anna", Edit.put("rule", "Vaccines above -15", Map.of("bearer", "lab1-2")));

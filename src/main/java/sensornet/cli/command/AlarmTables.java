@@ -169,7 +169,8 @@ final class AlarmTables {
         Table table = new Table("since", "state", ">lasted", "sensor or host", ">worst", "rule", "acknowledged by");
         for (Map<?, ?> alarm : objects(answer, "alarms")) {
             List<Map<?, ?>> acks = objects(alarm, "acknowledgements");
-            Object subject = alarm.containsKey("host") ? alarm.get("host") : name(alarm.get("sensor"), answer);
+            Object sensor = alarm.get("earlier_sensor") != null ? alarm.get("earlier_sensor") : name(alarm.get("sensor"), answer);
+            Object subject = alarm.containsKey("host") ? alarm.get("host") : sensor;
             table.row(time(alarm.get("since")), alarm.get("until") == null ? alarm.get("state") : "raised, cleared", lasted(alarm),
                     "".equals(subject) ? "group" : subject, worst(alarm, alarm.get("quantity"), answer), alarm.get("rule"),
                     acks.isEmpty() ? null : acks.stream().map(AlarmTables::acknowledgement).collect(Collectors.joining("; ")));

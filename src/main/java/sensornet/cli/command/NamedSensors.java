@@ -37,10 +37,11 @@ final class NamedSensors {
             }
         }
         String unknown = "no sensor has the id or name " + Texts.shown(word);
+        String advice = ": 'peer status' lists the sensors, and 'peer export' also finds a former name";
         if (!Ids.isId(word)) {
-            throw new UsageException(unknown + ": 'peer status' lists the sensors");
+            throw new UsageException(unknown + advice);
         }
-        warn.accept(unknown + " so far: 'peer status' lists the sensors");
+        warn.accept(unknown + " so far" + advice);
         return List.of(word);
     }
 }

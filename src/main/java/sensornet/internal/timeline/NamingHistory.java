@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import sensornet.internal.past.Stint;
 import sensornet.internal.series.Extent;
 import sensornet.internal.series.UsualInterval;
@@ -21,8 +22,18 @@ final class NamingHistory {
     /** If another probe takes a renamed probe's old name within this time, that is a probe replacement, not a sensor rename. */
     private static final long HANDOVER_MS = 24 * 3_600_000L;
 
+    /** What a naming says about the probe's past. */
+    enum Past {
+        /** Nothing, so the other namings and the readings decide. */
+        UNSAID,
+        /** It keeps the old name, because the probe has moved to another appliance. */
+        STAYS,
+        /** It takes the new name, except for the past of a retired sensor that had the old name first. */
+        LEAVES_RETIRED
+    }
+
     /** Assigns a name to an id. A name equal to the id means "unnamed". The logbook's {@code order} breaks ties in time. */
-    record Naming(long time, String id, String name, int order) {
+    record Naming(long time, String id, String name, Past past, int order) {
     }
 
     private final SensorTimeline timeline;
@@ -75,6 +86,14 @@ final class NamingHistory {
         if (old.name().equals(naming.name)) {
             return;
         }
+        if (naming.past == Past.STAYS) {
+            move(naming, old, naming.time);
+            return;
+        }
+        if (naming.past == Past.LEAVES_RETIRED && !byName.containsKey(naming.name)) {
+            splitOffRetired(naming, old, later);
+            return;
+        }
         SensorLife former = byName.getOrDefault(naming.name, renamed.getOrDefault(naming.name, old));
         // An id's first name also applies to its earlier readings, unless that name belonged to another sensor at the time.
         if (!byName.containsKey(naming.name) && (former == old || !old.name().equals(naming.id)) && isRename(old, naming, later)) {
@@ -82,8 +101,27 @@ final class NamingHistory {
             byName.put(naming.name, old.rename(naming.time, naming.name));
             return;
         }
-        long start = old.leave(naming.id, former == old ? naming.time : start(naming, old, former), naming.time);
+        move(naming, old, former == old ? naming.time : start(naming, old, former));
+    }
+
+    private void move(Naming naming, SensorLife old, long from) {
+        long start = old.leave(naming.id, from, naming.time);
         byId.put(naming.id, named(naming.name).join(naming.id, start, naming.time, old.name()));
+    }
+
+    /** Renames the sensor. The time before its present probes keeps the old name, and so do the retired probes from now on. */
+    private void splitOffRetired(Naming naming, SensorLife sensor, List<Naming> later) {
+        List<String> inService = Stream.concat(Stream.of(naming), later.stream().takeWhile(next -> next.time == naming.time))
+                .filter(each -> each.name.equals(naming.name)).map(Naming::id).toList();
+        long handover = sensor.probes().stream().filter(probe -> probe.left() == Long.MAX_VALUE && inService.contains(probe.stint().id()))
+                .mapToLong(probe -> probe.stint().from()).min().orElseThrow();
+        List<String> retiredIds = sensor.idsAt(SensorTimeline.TODAY).stream().filter(id -> !inService.contains(id)).toList();
+        SensorLife retired = sensor.splitAt(handover);
+        for (String id : retiredIds) {
+            byId.put(id, retired.join(id, sensor.leave(id, naming.time, naming.time), naming.time, retired.name()));
+        }
+        byName.put(retired.name(), retired);
+        byName.put(naming.name, sensor.rename(naming.time, naming.name));
     }
 
     /** Whether all ids of the sensor take the new name, and no other id takes the old one. */

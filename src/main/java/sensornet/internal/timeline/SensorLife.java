@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -35,6 +36,13 @@ public final class SensorLife {
      * @param was the probe's name before it joined
      */
     public record Probe(Stint stint, long named, long left, String was) {
+        private Probe until(long time) {
+            return new Probe(new Stint(stint.id(), stint.from(), Math.min(stint.to(), time)), named, Math.clamp(time, named, left), was);
+        }
+
+        private Probe from(long time) {
+            return new Probe(new Stint(stint.id(), Math.clamp(time, stint.from(), stint.to()), stint.to()), named, left, was);
+        }
     }
 
     private final SensorTimeline timeline;
@@ -66,9 +74,30 @@ public final class SensorLife {
         return to;
     }
 
+    /** Removes the readings before {@code time} from this sensor, and returns them as a sensor that has no probe today. */
+    SensorLife splitAt(long time) {
+        SensorLife earlier = new SensorLife(timeline, name());
+        earlier.names.putAll(names);
+        probes.stream().filter(probe -> probe.stint.from() < time).forEach(probe -> earlier.probes.add(probe.until(time)));
+        probes.replaceAll(probe -> probe.from(time));
+        return earlier;
+    }
+
     /** Returns the sensor's most recent name. */
     public String name() {
         return names.lastEntry().getValue();
+    }
+
+    /** Returns the other names that the sensor had in the period, keyed by the time at which each name ended. */
+    public SortedMap<Long, String> formerNames(long from, long to) {
+        SortedMap<Long, String> former = new TreeMap<>();
+        names.headMap(names.lastKey()).forEach((since, name) -> {
+            boolean isId = probes.stream().anyMatch(probe -> probe.stint.id().equals(name));
+            if (since < to && names.higherKey(since) > from && !isId && !name.equals(name())) {
+                former.put(names.higherKey(since), name);
+            }
+        });
+        return former;
     }
 
     NavigableMap<Long, String> names() {
@@ -160,9 +189,13 @@ public final class SensorLife {
                 || (idsAt(time).isEmpty() ? probes.stream().map(probe -> probe.stint.id()) : idsAt(time).stream()).allMatch(hides);
     }
 
-    /** Returns whether the sensor is currently hidden and should also be omitted from tables for the given period. */
+    /**
+     * Returns whether the sensor is hidden and should also be omitted from tables for the given period. If its probes have moved on, it
+     * counts as hidden if it was so in the period, since a retired sensor is restored only to reuse its probe.
+     */
     public boolean isHiddenFrom(long from, long to) throws IOException {
-        return isHidden(SensorTimeline.TODAY) && rules().isHiddenFrom(from, to);
+        boolean wasHiddenBeforeEnd = idsAt(SensorTimeline.TODAY).isEmpty() && isHidden(from);
+        return (isHidden(SensorTimeline.TODAY) || wasHiddenBeforeEnd) && rules().isHiddenFrom(from, to);
     }
 
     /** Returns the sensor's notes by start time. A probe's note is clipped to the time when the probe belonged to this sensor. */

@@ -18,14 +18,18 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import sensornet.alarm.AlarmRecords;
 import sensornet.alarm.Rule;
+import sensornet.alarm.RuleTransfer;
 import sensornet.catalog.Catalog;
 import sensornet.catalog.Note;
+import sensornet.catalog.Renaming;
 import sensornet.internal.calibration.Calibration;
 import sensornet.internal.past.Stint;
 import sensornet.internal.past.ValidityPeriod;
 import sensornet.internal.series.Extent;
 import sensornet.internal.timeline.NamingHistory.Naming;
+import sensornet.internal.timeline.NamingHistory.Past;
 import sensornet.logbook.Logbook;
+import sensornet.logbook.LogbookEvent;
 import sensornet.query.CsvReadings;
 import sensornet.query.Heartbeat;
 import sensornet.query.SensorHistory;
@@ -47,7 +51,11 @@ public final class SensorTimeline {
     static final String RULE = "rule";
 
     /** An id's name or a hide pattern, with the period in which it was in force. {@code key} is the id or the pattern. */
-    record Setting(String key, String name, long from, long to) {
+    record Setting(String key, String name, long from, long to, Past past) {
+        Setting(String key, String name, long from, long to) {
+            this(key, name, from, to, Past.UNSAID);
+        }
+
         boolean contains(long time) {
             return time >= from && time < to;
         }
@@ -115,7 +123,7 @@ public final class SensorTimeline {
     private void read(Logbook logbook, long now) {
         for (ValidityPeriod each : ValidityPeriod.all(logbook, Set.of(NAME, HIDE, NOTE, RULE, Calibration.KIND), now)) {
             switch (each.put().kind()) {
-                case NAME -> names.add(new Setting(each.put().key(), each.put().field(NAME), each.from(), each.to()));
+                case NAME -> names.add(new Setting(each.put().key(), each.put().field(NAME), each.from(), each.to(), past(each.put())));
                 case HIDE -> hidings.add(new Setting(each.put().key(), "", each.from(), each.to()));
                 case NOTE -> Note.of(each.put()).ifPresent(note -> notes.add(
                         new PastNote(note, each.put().field(Note.BY_NAME).equals("true"), each.from(), each.to(), each.endedBy())));
@@ -125,6 +133,13 @@ public final class SensorTimeline {
             }
         }
         names.removeIf(name -> name.name.isEmpty());
+    }
+
+    private static Past past(LogbookEvent naming) {
+        if (naming.field(Renaming.FROM_NOW).equals("true")) {
+            return Past.STAYS;
+        }
+        return naming.field(Renaming.LEAVES_RETIRED).equals("true") ? Past.LEAVES_RETIRED : Past.UNSAID;
     }
 
     private SensorTimeline indexNamings() {
@@ -138,23 +153,41 @@ public final class SensorTimeline {
             }
             // Keep the logbook's order, even if the clocks of two hosts disagree.
             long from = own.isEmpty() ? name.from : Math.max(name.from, own.getLast().time());
-            own.add(new Naming(from, name.key, name.name, order));
+            own.add(new Naming(from, name.key, name.name, name.past, order));
             if (name.to != Long.MAX_VALUE) {
-                own.add(new Naming(Math.max(from, name.to), name.key, name.key, order));
+                own.add(new Naming(Math.max(from, name.to), name.key, name.key, Past.UNSAID, order));
             }
         }
         NavigableSet<Long> builtOn = new TreeSet<>();
-        rules.forEach(each -> builtOn.add(each.validity.from()));
+        rules.stream().filter(each -> each.validity.put().field(RuleTransfer.BY_NAMING).isEmpty())
+                .forEach(each -> builtOn.add(each.validity.from()));
         notes.forEach(each -> builtOn.add(each.written));
         List<Naming> all = byId.values().stream().flatMap(List::stream).toList();
-        for (int i = 0; i < all.size(); i++) {
-            Naming naming = all.get(i);
-            boolean isLast = i + 1 == all.size() || !all.get(i + 1).id().equals(naming.id());
-            if (isLast || !isMistake(naming, all.get(i + 1), builtOn, all)) {
+        for (List<Naming> own : byId.values()) {
+            for (Naming naming : withoutMistakes(own, builtOn, all)) {
                 Stream.of(naming.id(), naming.name()).forEach(word -> namings.computeIfAbsent(word, same -> new ArrayList<>()).add(naming));
             }
         }
         return this;
+    }
+
+    /** Drops the mistakes from one id's namings. Correcting a typo does not take back what the mistake said about the past. */
+    private static List<Naming> withoutMistakes(List<Naming> own, NavigableSet<Long> builtOn, List<Naming> all) {
+        List<Naming> kept = new ArrayList<>();
+        Past past = Past.UNSAID;
+        for (int i = 0; i < own.size(); i++) {
+            Naming naming = own.get(i);
+            if (naming.name().equals(kept.isEmpty() ? naming.id() : kept.getLast().name())) {
+                past = Past.UNSAID; // The id has its former name again.
+            } else if (naming.past() != Past.UNSAID) {
+                past = naming.past();
+            }
+            if (i + 1 == own.size() || !isMistake(naming, own.get(i + 1), builtOn, all)) {
+                kept.add(new Naming(naming.time(), naming.id(), naming.name(), past, naming.order()));
+                past = Past.UNSAID;
+            }
+        }
+        return kept;
     }
 
     /**
@@ -189,6 +222,13 @@ public final class SensorTimeline {
         return today.stints().stream().anyMatch(stint -> stint.overlaps(from, to)) ? today : family(id).stream()
                 .filter(sensor -> sensor.stints().stream().anyMatch(stint -> stint.id().equals(id) && stint.overlaps(from, to)))
                 .min(Comparator.comparing(SensorLife::name)).orElse(today);
+    }
+
+    /** Returns the sensor that the id's reading at this time counts for, unless that is the sensor which has the id today. */
+    public Optional<SensorLife> earlierSensor(String id, long time) throws IOException {
+        return family(id).stream().filter(sensor -> !sensor.idsAt(TODAY).contains(id))
+                .filter(sensor -> sensor.stints().stream().anyMatch(stint -> stint.id().equals(id) && stint.overlaps(time, time + 1)))
+                .findAny();
     }
 
     /**

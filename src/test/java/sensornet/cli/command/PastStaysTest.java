@@ -97,7 +97,8 @@ class PastStaysTest {
             long at = now.toEpochMilli();
             long from = (isInPeriod ? FIRST_ROW : END).plus(STEP.multipliedBy(random.nextInt(150))).toEpochMilli();
             switch (random.nextInt(isInPeriod ? 8 : 14)) {
-                case 0, 1, 2 -> command("name " + sensor + " " + name, desk -> desk.name(sensor, name));
+                case 0, 1 -> command("name " + sensor + " " + name, desk -> desk.name(sensor, name));
+                case 2 -> command("name --from-now " + sensor + " " + name, desk -> desk.name(sensor, name, id -> true));
                 case 3 -> command("unname " + sensor, desk -> desk.removeName(sensor));
                 case 4 -> addRule();
                 case 5 -> removeRule();

@@ -67,7 +67,7 @@ class SensorsByNameTest {
         assertEquals(List.of(), tailed("--sensor", "not-here-yet"));
         assertThat(run(new TailCommand(), "--sensor", "fridge")).contains("no sensor has the id or name 'fridge' so far");
         assertThat(run(new TailCommand(), "--sensor", "f1")).doesNotContain("no sensor");
-        assertThat(refusal(new TailCommand(), "--sensor", "Cold room")).contains("'peer status' lists the sensors");
+        assertThat(refusal(new TailCommand(), "--sensor", "Cold room")).contains("'peer status' lists the sensors", "'peer export'");
     }
 
     @Test

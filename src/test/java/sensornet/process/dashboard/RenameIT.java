@@ -112,11 +112,56 @@ class RenameIT {
         phone.awaitText("#tiles", "^CELLARFreezer 1((?!cellar).)*Freezer 2");
     }
 
+    @Test
+    void restoredSensorsProbeMovesByDefaultAndItsPastAlarmStaysWithTheOldFreezer() throws IOException {
+        host.feed(List.of("DATA|p2|" + Instant.now() + "|-2||"));
+        WiredLab.await(host, "/alarms/history", "'raised'");
+        command("retire", "Freezer 2");
+        WiredLab.await(host, "/alarms/history", "'cleared'");
+        host.feed(List.of("DATA|p2|" + Instant.now() + "|-21||"));
+        command("retire", "Freezer 2", "--undo");
+        openRename("p2", "Freezer 9");
+        phone.screenshot(Path.of("target/screenshots/rename-moved.png"));
+        phone.press("dialog", "Rename");
+        phone.awaitText("#done", "Freezer 2 is now called Freezer 9[^]*earlier readings stay with Freezer 2");
+        phone.view("Alarms");
+        phone.awaitText("#past th", "^Freezer 2");
+        assertThat(peers.ask(host, "alarm", "history").out()).contains("Freezer 2").doesNotContain("Freezer 9");
+    }
+
+    @Test
+    void commandMovesARestoredSensorsProbeUnlessToldOtherwise() {
+        for (String name : List.of("Freezer 1", "Freezer 2")) {
+            command("retire", name);
+            command("retire", name, "--undo");
+        }
+        assertThat(peers.ask(host, "name", "Freezer 1", "Freezer 8").out()).contains("earlier readings stay with Freezer 1");
+        assertEquals("Freezer 2 is now called Freezer 9", peers.ask(host, "name", "p2", "Freezer 9", "--from-now=false").out().strip());
+        assertThat(peers.ask(host, "name", "--from-now", "p2", "Freezer 7").out()).contains("earlier readings stay with Freezer 9");
+        assertThat(peers.ask(host, "name", "--from-now", "p2", "--undo").toString()).contains("needs a new name");
+    }
+
+    @Test
+    void undoOfAMergeRestoresTheLimitThatItRemoved() {
+        command("alarm", "add", "\"Freezer 2\" below -25");
+        rename("p2", "Freezer 1");
+        phone.press("dialog", "Yes");
+        phone.awaitText("#done", "Removed the rule");
+        assertThat(peers.ask(host, "alarm", "list").out()).doesNotContain("-25");
+        phone.press("#done", "Undo");
+        phone.awaitText("#done", "Restored the rule");
+        assertThat(peers.ask(host, "alarm", "list").out()).contains("-25");
+    }
+
     private void rename(String id, String name) {
+        openRename(id, name);
+        phone.press("dialog", "Rename");
+    }
+
+    private void openRename(String id, String name) {
         phone.press("[data-sensor=" + id + "]", "⋯");
         phone.press("dialog", "Rename");
         phone.fill("name", name);
-        phone.press("dialog", "Rename");
     }
 
     private void place(String id, String place) {
