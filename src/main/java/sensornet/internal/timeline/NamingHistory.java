@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import sensornet.internal.past.Stint;
 import sensornet.internal.series.Extent;
 import sensornet.internal.series.UsualInterval;
@@ -90,18 +89,15 @@ final class NamingHistory {
             move(naming, old, naming.time);
             return;
         }
-        if (naming.past == Past.LEAVES_RETIRED && !byName.containsKey(naming.name)) {
-            splitOffRetired(naming, old, later);
-            return;
-        }
         SensorLife former = byName.getOrDefault(naming.name, renamed.getOrDefault(naming.name, old));
         // An id's first name also applies to its earlier readings, unless that name belonged to another sensor at the time.
-        if (!byName.containsKey(naming.name) && (former == old || !old.name().equals(naming.id)) && isRename(old, naming, later)) {
-            renamed.put(old.name(), byName.remove(old.name()));
-            byName.put(naming.name, old.rename(naming.time, naming.name));
-            return;
+        boolean isFree = !byName.containsKey(naming.name) && (former == old || !old.name().equals(naming.id));
+        List<String> staying = staying(old, naming, later);
+        if (isFree && (staying.isEmpty() || naming.past == Past.LEAVES_RETIRED) && !isHandover(old, naming, later)) {
+            rename(naming, old, staying);
+        } else {
+            move(naming, old, former == old ? naming.time : start(naming, old, former));
         }
-        move(naming, old, former == old ? naming.time : start(naming, old, former));
     }
 
     private void move(Naming naming, SensorLife old, long from) {
@@ -109,36 +105,32 @@ final class NamingHistory {
         byId.put(naming.id, named(naming.name).join(naming.id, start, naming.time, old.name()));
     }
 
-    /** Renames the sensor. The time before its present probes keeps the old name, and so do the retired probes from now on. */
-    private void splitOffRetired(Naming naming, SensorLife sensor, List<Naming> later) {
-        List<String> inService = Stream.concat(Stream.of(naming), later.stream().takeWhile(next -> next.time == naming.time))
-                .filter(each -> each.name.equals(naming.name)).map(Naming::id).toList();
-        long handover = sensor.probes().stream().filter(probe -> probe.left() == Long.MAX_VALUE && inService.contains(probe.stint().id()))
-                .mapToLong(probe -> probe.stint().from()).min().orElseThrow();
-        List<String> retiredIds = sensor.idsAt(SensorTimeline.TODAY).stream().filter(id -> !inService.contains(id)).toList();
-        SensorLife retired = sensor.splitAt(handover);
-        for (String id : retiredIds) {
-            byId.put(id, retired.join(id, sensor.leave(id, naming.time, naming.time), naming.time, retired.name()));
+    /** @param retiredIds the probes of a retired predecessor. They keep the old name, and so does the time before the other probes */
+    private void rename(Naming naming, SensorLife sensor, List<String> retiredIds) {
+        renamed.put(sensor.name(), byName.remove(sensor.name()));
+        if (!retiredIds.isEmpty()) {
+            retiredIds.forEach(id -> sensor.leave(id, naming.time, naming.time));
+            SensorLife retired = sensor.splitBeforeCurrentProbes();
+            retiredIds.forEach(id -> byId.put(id, retired.join(id, naming.time, naming.time, retired.name())));
+            byName.put(retired.name(), retired);
         }
-        byName.put(retired.name(), retired);
         byName.put(naming.name, sensor.rename(naming.time, naming.name));
     }
 
-    /** Whether all ids of the sensor take the new name, and no other id takes the old one. */
-    private static boolean isRename(SensorLife old, Naming naming, List<Naming> later) {
-        List<String> ids = old.idsAt(SensorTimeline.TODAY);
-        List<String> staying = new ArrayList<>(ids);
+    /** Returns the sensor's ids that do not take the new name. */
+    private static List<String> staying(SensorLife old, Naming naming, List<Naming> later) {
+        List<String> staying = new ArrayList<>(old.idsAt(SensorTimeline.TODAY));
         staying.remove(naming.id);
-        for (int i = 0; i < later.size() && later.get(i).time < naming.time + HANDOVER_MS; i++) {
-            Naming next = later.get(i);
-            if (next.name.equals(old.name()) && !ids.contains(next.id)) {
-                return false;
-            }
-            if (next.name.equals(naming.name) && next.time < naming.time + SensorTimeline.AT_ONCE_MS) {
-                staying.remove(next.id);
-            }
-        }
-        return staying.isEmpty();
+        later.stream().takeWhile(next -> next.time < naming.time + SensorTimeline.AT_ONCE_MS)
+                .filter(next -> next.name.equals(naming.name)).forEach(next -> staying.remove(next.id));
+        return staying;
+    }
+
+    /** Returns whether another id takes the sensor's old name soon. */
+    private static boolean isHandover(SensorLife old, Naming naming, List<Naming> later) {
+        List<String> ids = old.idsAt(SensorTimeline.TODAY);
+        return later.stream().takeWhile(next -> next.time < naming.time + HANDOVER_MS)
+                .anyMatch(next -> next.name.equals(old.name()) && !ids.contains(next.id));
     }
 
     /**

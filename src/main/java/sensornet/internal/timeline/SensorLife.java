@@ -74,8 +74,10 @@ public final class SensorLife {
         return to;
     }
 
-    /** Removes the readings before {@code time} from this sensor, and returns them as a sensor that has no probe today. */
-    SensorLife splitAt(long time) {
+    /** Removes the time before the first of today's probes from this sensor, and returns it as a sensor that has no probe today. */
+    SensorLife splitBeforeCurrentProbes() {
+        long time = probes.stream().filter(probe -> probe.left == Long.MAX_VALUE).mapToLong(probe -> probe.stint.from()).min()
+                .orElseThrow();
         SensorLife earlier = new SensorLife(timeline, name());
         earlier.names.putAll(names);
         probes.stream().filter(probe -> probe.stint.from() < time).forEach(probe -> earlier.probes.add(probe.until(time)));
