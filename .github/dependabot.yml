@@ -8,6 +8,7 @@ updates:
     ignore:
       - dependency-name: "org.apache.maven.plugins:*"
         update-types: ["version-update:semver-major"]
+      - dependency-name: "com.google.dagger:dagger"
   - package-ecosystem: npm
     directory: /config/page
     schedule:

@@ -97,6 +97,13 @@ class JarContentsIT {
                 "THIRD-PARTY.md is not what was built: put the expected rows there, under '" + BRIDGES_TITLE + "'");
     }
 
+    @Test
+    void pomNamesEveryLibraryOfTheJarsSoThatTheUpdateCheckCoversIt() throws IOException {
+        String pom = Files.readString(Path.of("pom.xml")).replaceAll("(?s)<!--.*?-->|\\s", "");
+        assertEquals(List.of(), billed(BRIDGES_BILL).stream().map(Library::name)
+                .filter(name -> !pom.contains("<dependency><groupId>" + name.replace(":", "</groupId><artifactId>") + "<")).toList());
+    }
+
     private static Set<Library> listed(String text) {
         Set<Library> listed = new TreeSet<>();
         Matcher row = Pattern.compile("(?m)^\\| (\\S+:\\S+) \\| (\\S+) \\| ([^|]+) \\| `([0-9a-f]{64})` \\|$").matcher(text);
