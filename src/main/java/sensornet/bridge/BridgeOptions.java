@@ -15,7 +15,8 @@ import sensornet.cli.UsageException;
 public final class BridgeOptions {
     /** The last line of the help of each bridge. */
     public static final String EXIT_CODES =
-            "Exit codes: 0 all sent (--once), 1 rejected by the broker, or no broker or peer answers (--once), 2 bad usage.";
+            "Exit codes: 0 all sent (--once), 1 rejected by the broker, or no broker or peer answers (--once), 2 bad usage,"
+            + " 3 readings expired unsent (--once).";
 
     private BridgeOptions() {
     }

@@ -2,9 +2,11 @@ package sensornet.bridge;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import sensornet.catalog.Catalog;
 import sensornet.catalog.Hiding;
@@ -12,7 +14,7 @@ import sensornet.client.HttpText;
 import sensornet.json.JsonReader;
 
 /** Caches the group's sensor names and hidden sensors, polled from the peer that the bridge reads from. Not thread-safe. */
-final class CatalogWatch implements Supplier<Catalog> {
+public final class CatalogWatch implements Supplier<Catalog> {
     private static final long REFRESH_NANOS = 4_000_000_000L;
     private static final int TIMEOUT_MS = 2_000;
     private static final int MAX_RESPONSE = 8 << 20;
@@ -22,12 +24,13 @@ final class CatalogWatch implements Supplier<Catalog> {
     private long due;
     private String text = "";
     private Catalog catalog = Catalog.EMPTY;
+    private Set<String> retired = Set.of();
 
     CatalogWatch(HttpText client) {
         this.client = client;
     }
 
-    void askAt(String address) {
+    public void askAt(String address) {
         peer = address;
         due = System.nanoTime();
     }
@@ -38,8 +41,9 @@ final class CatalogWatch implements Supplier<Catalog> {
         if (peer != null && System.nanoTime() - due >= 0) {
             try {
                 String answer = client.get(peer, "/catalog?brief", TIMEOUT_MS, MAX_RESPONSE);
-                catalog = answer.equals(text) ? catalog : parse(answer);
-                text = answer;
+                if (!answer.equals(text)) {
+                    load(answer);
+                }
             } catch (IOException | IllegalArgumentException e) {
                 // Keep the last catalog. The reading stream already reports an unreachable peer.
             }
@@ -48,7 +52,13 @@ final class CatalogWatch implements Supplier<Catalog> {
         return catalog;
     }
 
-    static Catalog parse(String answer) {
+    /** Returns whether the probe is out of service. The catalog itself cannot say so, because it has no logbook here. */
+    public boolean isRetired(String id) {
+        return retired.contains(id);
+    }
+
+    private void load(String answer) {
+        Set<String> outOfService = new HashSet<>();
         Map<String, String> names = new LinkedHashMap<>();
         List<Hiding> hidings = new ArrayList<>();
         if (!(JsonReader.read(answer) instanceof Map<?, ?> all && all.get("names") instanceof List<?> named
@@ -64,8 +74,13 @@ final class CatalogWatch implements Supplier<Catalog> {
         for (Object each : hidden) {
             if (each instanceof Map<?, ?> entry && entry.get("pattern") instanceof String pattern) {
                 hidings.add(Hiding.of(pattern, false));
+                if (Boolean.TRUE.equals(entry.get("retired")) && !Boolean.TRUE.equals(entry.get("back_in_service"))) {
+                    outOfService.add(pattern);
+                }
             }
         }
-        return new Catalog(names, hidings, List.of());
+        catalog = new Catalog(names, hidings, List.of());
+        retired = outOfService;
+        text = answer;
     }
 }

@@ -2,9 +2,7 @@ package sensornet.bridge;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.function.Supplier;
 import picocli.CommandLine.ParseResult;
-import sensornet.catalog.Catalog;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.UsageException;
 import sensornet.client.HttpText;
@@ -15,7 +13,6 @@ import sensornet.client.ReadingProgress;
 public final class GroupReader {
     private static final long AGAIN_MS = 500;
     private static final int ANSWER_MS = 5_000;
-    private static final long SHORT_NANOS = 1_000_000_000;
     private static final int MOST_ANSWER = 1_000;
 
     private final ParseResult line;
@@ -24,21 +21,8 @@ public final class GroupReader {
     private final HttpText asker;
     private final CatalogWatch catalog;
 
-    /** Is told whether the readings that come are a backlog. */
-    public interface Backlog {
-        /** A peer is asked, at the start or after another has failed. */
-        void behind();
-
-        /**
-         * Everything has come that was recorded when the peer was asked.
-         *
-         * @param caughtUp false if that took so long that a new backlog may have built up; then this is called again
-         */
-        void reachedEnd(boolean caughtUp) throws TargetFailure;
-    }
-
     /** Something to do with one peer. */
-    private interface Errand {
+    public interface Errand {
         void run(String peer) throws IOException;
     }
 
@@ -55,7 +39,7 @@ public final class GroupReader {
     }
 
     /** The names and hidden sensors of the group. Ask it on the thread that reads. */
-    public Supplier<Catalog> catalog() {
+    public CatalogWatch catalog() {
         return catalog;
     }
 
@@ -85,29 +69,13 @@ public final class GroupReader {
         });
     }
 
-    /** As {@link #read}, with positions. A stream that follows does not mark the end of the record, so this first reads to there. */
-    public void catchUpAndRead(ReadingProgress progress, ReadingFeed.Sink sink, Backlog backlog) throws UsageException, IOException {
-        ReadingFeed feed = new ReadingFeed(asker, progress, 1, true, sink);
-        tryPeers(peer -> {
-            catalog.askAt(peer);
-            backlog.behind();
-            boolean caughtUp;
-            do {
-                long since = System.nanoTime();
-                long before = progress.sequence();
-                feed.read(peer, "");
-                caughtUp = !follow || System.nanoTime() - since < SHORT_NANOS || progress.sequence() == before;
-                backlog.reachedEnd(caughtUp);
-            } while (!caughtUp);
-            if (follow) {
-                feed.read(peer, "&follow");
-                throw new IOException("the stream from " + peer + " ended");
-            }
-        });
+    /** Returns a feed that passes each reading with its position. */
+    public ReadingFeed feed(ReadingProgress progress, ReadingFeed.Sink sink) {
+        return new ReadingFeed(asker, progress, 1, true, sink);
     }
 
     /** One peer after the other, until the errand succeeds. */
-    private void tryPeers(Errand errand) throws UsageException, IOException {
+    public void tryPeers(Errand errand) throws UsageException, IOException {
         List<String> peers = List.of();
         for (int turn = 0; ; turn++) {
             try {

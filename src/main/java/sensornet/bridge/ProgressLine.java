@@ -18,6 +18,7 @@ public final class ProgressLine {
     private String sequence = "0";
     private long failures;
     private boolean active;
+    private boolean hasMissed;
 
     public ProgressLine(PrintStream err) {
         this.err = err;
@@ -68,8 +69,14 @@ public final class ProgressLine {
     }
 
     /** See {@link sensornet.client.ReadingFeed.Sink#missed}. */
-    public void missed(long first) {
+    public synchronized void missed(long first) {
+        hasMissed |= sequence() > 0; // What expired before the first run was never this bridge's to send.
         tell("the readings before sequence " + first + " were too old and have left the record before they were sent: continuing there");
+    }
+
+    /** Returns the exit code of a completed run: 3 if readings expired unsent, as for {@code tail --resume}, and otherwise 0. */
+    public synchronized int exitCode() {
+        return hasMissed ? 3 : 0;
     }
 
     /** A line of its own; the same one again says nothing new. */

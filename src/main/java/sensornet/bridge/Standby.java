@@ -38,9 +38,13 @@ public final class Standby {
         this.tell = tell;
     }
 
-    /** @param wait false: to find another active bridge is a failure */
-    public void await(boolean wait) throws IOException {
+    /**
+     * @param wait false: to find another active bridge is a failure
+     * @param progress receives the active bridge's progress messages, on another thread
+     */
+    public void await(boolean wait, Consumer<String> progress) throws IOException {
         try (MqttSession session = new MqttSession(broker, clientName(), null)) {
+            session.subscribe(topics.progress(), progress);
             session.subscribe(topics.status(), heard::offer);
             long until = later(FIRST_MS);
             while (System.nanoTime() - until < 0) {

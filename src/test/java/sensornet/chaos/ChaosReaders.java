@@ -56,7 +56,8 @@ final class ChaosReaders {
         run(published, "exec " + SUBSCRIBER);
         List<String> bridge = hosts.on(BRIDGE, ChaosSettings.concat(settings.java(settings.bridges()),
                 List.of("bridge", "mqtt", "--broker", "127.0.0.1"), settings.tlsOptions(BRIDGE)));
-        readers.add(new ChaosReader(bridge, ChaosSettings.concat(bridge, List.of("--once")), dir.resolve("bridge.txt"), violations));
+        List<String> lastRun = ChaosSettings.concat(bridge, List.of("--once", "--rate", "0"));
+        readers.add(new ChaosReader(bridge, lastRun, dir.resolve("bridge.txt"), violations));
     }
 
     private String[] shell(String script) {

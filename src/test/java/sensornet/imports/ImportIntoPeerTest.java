@@ -42,6 +42,7 @@ import sensornet.cli.command.ImportCommand;
 import sensornet.client.HttpText;
 import sensornet.client.ReadingFeed;
 import sensornet.client.ReadingProgress;
+import sensornet.journal.Positions;
 import sensornet.process.Await;
 
 /** Imports into a whole peer. Mostly a fridge's file goes into a freezer's sensor, at the very times of its true readings. */
@@ -206,7 +207,7 @@ class ImportIntoPeerTest {
     }
 
     private static void feed(InProcessPeer peer, ReadingProgress progress, MqttOutput output) throws IOException {
-        output.behind();
+        output.behind(Positions.START);
         new ReadingFeed(new HttpText(null), progress, 1, true, output).read("127.0.0.1:" + peer.httpPort(), "");
         output.reachedEnd(true);
     }

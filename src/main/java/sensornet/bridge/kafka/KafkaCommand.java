@@ -66,7 +66,7 @@ public final class KafkaCommand implements Subcommand {
             }
         }
         shown.clear();
-        return 0;
+        return shown.exitCode();
     }
 
     private static List<String> brokers(ParseResult line) throws UsageException {

@@ -2,10 +2,13 @@ package sensornet.bridge.mqtt;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import sensornet.base.BoundedMap;
 import sensornet.base.Checksum;
@@ -15,15 +18,20 @@ import sensornet.json.JsonWriter;
 /**
  * Makes the messages for Home Assistant's MQTT integration: discovery and values. Home Assistant takes any message on an entity's
  * topic, a retained one too, as a sign of life at that moment. So each quantity has a topic of its own, which gets only current
- * values, and the broker forgets them when they expire. One thread.
+ * values, and the broker forgets them when they expire. A sensor's entity follows the first of its probes that still reports, and each
+ * additional probe has an entity of its own, since alternating values would hide a thaw. One thread.
  */
 final class HomeAssistant {
+    private static final Announcement REMOVED = new Announcement("", 0);
+
     private final Topics topics;
-    /** For each sensor and quantity, the expiry that was announced. */
-    private final Map<String, Map<String, Long>> announced = BoundedMap.of(StateTopics.MOST_SENSORS);
+    /** For each device and quantity, what was announced. */
+    private final Map<String, Map<String, Announcement>> announced = BoundedMap.of(StateTopics.MOST_SENSORS);
     /** For each sensor, how it was last shown. */
     private final Map<String, Device> devices = BoundedMap.of(StateTopics.MOST_SENSORS);
     private final Supplier<Catalog> source;
+    private final Predicate<String> isRetired;
+    private final Overlaps overlaps = new Overlaps();
     private Catalog catalog = Catalog.EMPTY;
 
     /**
@@ -34,13 +42,17 @@ final class HomeAssistant {
     private record Device(String id, String name, boolean isHidden) {
     }
 
-    HomeAssistant(Topics topics) {
-        this(topics, () -> Catalog.EMPTY);
+    private record Announcement(String name, long expiry) {
     }
 
-    HomeAssistant(Topics topics, Supplier<Catalog> source) {
+    HomeAssistant(Topics topics) {
+        this(topics, () -> Catalog.EMPTY, id -> false);
+    }
+
+    HomeAssistant(Topics topics, Supplier<Catalog> source, Predicate<String> isRetired) {
         this.topics = topics;
         this.source = source;
+        this.isRetired = isRetired;
     }
 
     /** Whether names or hidden sensors have changed. Then every sensor may have messages. */
@@ -50,32 +62,67 @@ final class HomeAssistant {
         return catalog != before;
     }
 
-    /** The messages for what has changed since the last call. */
-    List<Publication> messages(SensorState sensor, long now) {
+    /**
+     * Returns the messages for what has changed since the last call.
+     *
+     * @param states returns the state of a probe, or null
+     */
+    List<Publication> messages(SensorState sensor, Function<String, SensorState> states, long now) {
         String id = sensor.id();
         Device device = new Device(catalog.ids(id).get(0), catalog.name(id), catalog.isHidden(id));
         boolean renewed = !device.equals(Objects.requireNonNullElse(devices.put(id, device), new Device(id, id, false)));
-        Map<String, Long> expiries = announced.computeIfAbsent(id, same -> new HashMap<>());
         List<Publication> messages = new ArrayList<>();
-        if (renewed) {
-            expiries.clear();
-        }
         sensor.quantities().forEach((quantity, latest) -> {
-            long seconds = latest.remaining(now) / 1_000;
-            boolean changed = (latest.takeChange() || renewed && (seconds > 0 || device.id().equals(id))) && !device.isHidden();
-            if (renewed && (device.isHidden() || !device.id().equals(id))) {
-                messages.add(Publication.retained(configTopic(id, quantity), "")); // removes the entity
+            boolean changed = latest.takeChange() || renewed;
+            List<String> reporting = device.isHidden() ? List.of() : reporting(catalog.ids(id), quantity, states);
+            for (String probe : catalog.ids(id)) {
+                boolean isMain = probe.equals(device.id());
+                boolean isSecond = reporting.indexOf(probe) > 0;
+                boolean isOfPair = overlaps.update(device.id() + "/" + probe + "/" + quantity, isSecond, now) && !isRetired.test(probe);
+                if (device.isHidden() || !isMain && !isOfPair) {
+                    remove(probe, quantity, messages);
+                } else if (changed && !isMain && probe.equals(id)) {
+                    show(new Device(id, device.name() + " (" + id + ")", false), sensor, quantity, now, messages);
+                }
             }
-            Long expiry = latest.lifetime() / 1_000;
-            // A new announcement makes the entity unavailable until its next value, so it waits for one.
-            if (changed && !expiry.equals(expiries.put(quantity, expiry))) {
-                messages.add(config(device, quantity, expiry));
-            }
-            if (changed && seconds > 0) {
-                messages.add(new Publication(topics.current(device.id(), quantity), sensor.json(quantity), true, Map.of(), seconds));
+            if (changed && reporting.indexOf(id) == 0) {
+                show(device, sensor, quantity, now, messages);
             }
         });
         return messages;
+    }
+
+    /** Returns the probes that are in service and have the quantity, except those that another one has outlived. */
+    private List<String> reporting(List<String> ids, String quantity, Function<String, SensorState> states) {
+        Map<String, LatestValue> values = new LinkedHashMap<>();
+        ids.stream().filter(isRetired.negate()).map(states).filter(state -> state != null && state.quantities().containsKey(quantity))
+                .forEach(state -> values.put(state.id(), state.quantities().get(quantity)));
+        return values.keySet().stream().filter(id -> values.values().stream().noneMatch(other -> other.hasOutlived(values.get(id))))
+                .toList();
+    }
+
+    private void show(Device device, SensorState sensor, String quantity, long now, List<Publication> messages) {
+        LatestValue latest = sensor.quantities().get(quantity);
+        long expiry = latest.lifetime() / 1_000;
+        // A new announcement makes the entity unavailable until its next value, so it waits for one.
+        if (noteAnnouncement(device.id(), quantity, new Announcement(device.name(), expiry))) {
+            messages.add(config(device, quantity, expiry));
+        }
+        long seconds = latest.remaining(now) / 1_000;
+        if (seconds > 0) {
+            messages.add(new Publication(topics.current(device.id(), quantity), sensor.json(quantity), true, Map.of(), seconds));
+        }
+    }
+
+    private void remove(String id, String quantity, List<Publication> messages) {
+        if (noteAnnouncement(id, quantity, REMOVED)) {
+            messages.add(Publication.retained(configTopic(id, quantity), ""));
+        }
+    }
+
+    /** Returns whether the announcement differs from the entity's last one. */
+    private boolean noteAnnouncement(String id, String quantity, Announcement next) {
+        return !next.equals(announced.computeIfAbsent(id, same -> new HashMap<>()).put(quantity, next));
     }
 
     /** For quantities whose values were undone. One that has no other loses its entity. What several ids share is left to expire. */
@@ -84,8 +131,7 @@ final class HomeAssistant {
         for (String quantity : source.get().ids(sensor.id()).size() > 1 ? Set.<String>of() : quantities) {
             messages.add(Publication.retained(topics.current(sensor.id(), quantity), ""));
             if (!sensor.quantities().containsKey(quantity)) {
-                announced.computeIfAbsent(sensor.id(), id -> new HashMap<>()).remove(quantity);
-                messages.add(Publication.retained(configTopic(sensor.id(), quantity), ""));
+                remove(sensor.id(), quantity, messages);
             }
         }
         return messages;

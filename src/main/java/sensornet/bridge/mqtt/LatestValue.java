@@ -2,6 +2,7 @@ package sensornet.bridge.mqtt;
 
 import sensornet.feed.Arrival;
 import sensornet.feed.SensorClock;
+import sensornet.internal.series.UsualInterval;
 
 /**
  * The current value of one quantity of a sensor. Like the peers, it uses {@link SensorClock} to decide which reading is current. Times are
@@ -92,6 +93,17 @@ final class LatestValue {
 
     long lifetime() {
         return lifetime.millis();
+    }
+
+    /** Returns whether the other probe has stopped while this one kept reporting, or had stopped before this one began. */
+    boolean hasOutlived(LatestValue other) {
+        long lead = heard() - other.heard();
+        boolean isSuccessor = lead > time - lifetime.observedSince();
+        return lead > (isSuccessor ? UsualInterval.MIN_QUIET_MS : other.lifetime.quietAfter());
+    }
+
+    private long heard() {
+        return measuredAt == NEVER ? plausibleTime : measuredAt;
     }
 
     boolean isLate(long now) {

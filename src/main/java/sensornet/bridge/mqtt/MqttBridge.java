@@ -25,6 +25,8 @@ import sensornet.client.ReadingProgress;
 final class MqttBridge {
     /** Each attempt that is refused at the same place sends the readings before it again. */
     private static final int MOST_REFUSALS = 3;
+    /** Tests whether the progress topic is readable. It is a valid progress, but differs from any that a bridge saves. */
+    private static final String READ_TEST = new ReadingProgress().text() + "read-test 0\n";
 
     private final MqttBroker broker;
     private final Topics topics;
@@ -33,8 +35,8 @@ final class MqttBridge {
     private final GroupReader reader;
     private final ProgressLine line;
     private final String self;
-    /** The last progress that this process has seen: a broker may lose its retained messages. Null before the first connection. */
-    private ReadingProgress known;
+    /** The last progress that this process has seen: a broker may lose its retained messages. Null if it has seen none. */
+    private volatile ReadingProgress known;
     private int refusals;
     private volatile MqttSession session;
     private volatile MqttOutput output;
@@ -71,10 +73,30 @@ final class MqttBridge {
             new Standby(broker, topics, self, timing.signMs(), message -> {
                 attempts.accepted(); // the broker does work, and this bridge must still be there when it is needed
                 line.tell(message);
-            }).await(!settings.once());
+            }).await(!settings.once(), this::remember);
             since = System.nanoTime();
             reader.awaitPeer();
         } while (System.nanoTime() - since > timing.signMs() * 1_000_000); // another bridge may have begun meanwhile
+    }
+
+    /** Keeps the progress that arrives while this bridge stands by. An empty message means that a user has cleared it. */
+    private void remember(String text) {
+        try {
+            if (!text.equals(READ_TEST)) {
+                known = text.isEmpty() ? null : withKnown(text);
+            }
+        } catch (IllegalArgumentException e) {
+            // A foreign message is reported when this bridge becomes active.
+        }
+    }
+
+    private ReadingProgress withKnown(String text) {
+        ReadingProgress progress = ReadingProgress.parse(text);
+        ReadingProgress earlier = known;
+        if (earlier != null) {
+            progress.addSeen(earlier);
+        }
+        return progress;
     }
 
     private void send(Attempts attempts) throws UsageException, IOException {
@@ -84,19 +106,20 @@ final class MqttBridge {
             session = connected;
             sign(connected, since, 0);
             RetainedStates retained = new RetainedStates();
-            known = progress(connected, retained);
-            ReadingProgress progress = known == null ? new ReadingProgress() : known;
+            ReadingProgress saved = progress(connected, retained);
+            ReadingProgress progress = saved == null ? new ReadingProgress() : saved;
             attempts.accepted();
             line.begin(progress.sequence());
-            StateTopics states = new StateTopics(topics, settings.discovery() ? new HomeAssistant(topics, reader.catalog()) : null,
-                    retained.states(), System::currentTimeMillis);
-            MqttOutput sink = new MqttOutput(connected, settings, states, known, line);
+            HomeAssistant discovery = new HomeAssistant(topics, reader.catalog(), reader.catalog()::isRetired);
+            StateTopics states = new StateTopics(topics, settings.discovery() ? discovery : null, retained.states(),
+                    System::currentTimeMillis);
+            MqttOutput sink = new MqttOutput(connected, settings, states, saved, line);
             output = sink;
             Thread signs = new Thread(() -> signs(connected, sink, since), "bridge-signs");
             signs.setDaemon(true);
             signs.start();
             try {
-                reader.catchUpAndRead(retained.start(progress), sink, sink);
+                new MqttFeed(reader, sink, settings, line, retained.start(progress)).run();
                 sink.close();
             } catch (TargetFailure e) {
                 refusals = e.isLasting() && progress.text().equals(sink.settled()) ? refusals + 1 : 0;
@@ -132,13 +155,9 @@ final class MqttBridge {
      */
     private ReadingProgress progress(MqttSession connected, RetainedStates retained) throws IOException {
         String text = kept(connected, retained);
-        if (text == null) {
-            return null;
-        }
         try {
-            ReadingProgress progress = ReadingProgress.parse(text);
-            if (known != null) {
-                progress.addSeen(known);
+            ReadingProgress progress = text == null ? known : withKnown(text);
+            if (progress != null && !progress.text().equals(text)) {
                 connected.send(Publication.retained(topics.progress(), progress.text()));
             }
             return progress;
@@ -149,18 +168,17 @@ final class MqttBridge {
     }
 
     /**
-     * The progress on the broker; if there is none, that of this process, or null. If the broker let nobody read it, each bridge would
+     * The progress on the broker, or null. If the broker let nobody read it, each bridge would
      * send all readings again, so this tries that too.
      */
     private String kept(MqttSession connected, RetainedStates retained) throws IOException {
-        BlockingQueue<String> heard = new ArrayBlockingQueue<>(1);
+        BlockingQueue<String> heard = new ArrayBlockingQueue<>(2);
         // Under another name: a broker may keep from a client what the same client has published.
         try (MqttSession listener = new MqttSession(broker, Standby.clientName(), null)) {
             listener.subscribe(topics.progress(), heard::offer);
             String text = heard.poll(timing.retainedMs(), TimeUnit.MILLISECONDS);
-            boolean first = text == null && known == null;
             if (text == null) {
-                connected.send(new Publication(topics.progress(), (known != null ? known : new ReadingProgress()).text(), false, Map.of()));
+                connected.send(new Publication(topics.progress(), READ_TEST, false, Map.of()));
                 text = heard.poll(timing.answerMs(), TimeUnit.MILLISECONDS);
             }
             connected.check();
@@ -170,7 +188,7 @@ final class MqttBridge {
                         + ", which stores the bridge's progress: allow it to read and write " + topics.prefix() + "/#", true, null);
             }
             retained.load(listener, topics, timing.retainedMs());
-            return first ? null : text;
+            return text.equals(READ_TEST) ? heard.poll() : text; // A late retained message may have come meanwhile.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

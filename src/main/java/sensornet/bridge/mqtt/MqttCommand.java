@@ -28,7 +28,6 @@ import sensornet.bridge.ProgressLine;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
-import sensornet.client.ReadingProgress;
 import sensornet.net.Interfaces;
 import sensornet.tls.SecretFiles;
 
@@ -57,7 +56,8 @@ public final class MqttCommand implements Subcommand {
         spec.addOption(option("--discovery", "homeassistant",
                 "Also publish discovery messages, so that Home Assistant shows the sensors automatically."));
         spec.addOption(option("--rate", "N",
-                "Publish at most N messages per second, because a broker drops messages if a subscriber is too slow. Default: no limit."));
+                "Publish at most N messages per second, because a broker drops messages if a subscriber is too slow. 0 means no limit."
+                + " Default: a backlog is sent at " + MqttFeed.PACE + " per second, in addition to new readings."));
         spec.addOption(flag("--from-end", "On the first run, skip the readings that are already recorded."
                 + " Each sensor's latest values are still published."));
         spec.addOption(option("--user", "NAME", "The user name for the broker login. Default: none."));
@@ -91,22 +91,24 @@ public final class MqttCommand implements Subcommand {
                     + " must be a topic prefix such as home/log, without +, #, spaces, or a leading or trailing slash");
         }
         boolean once = line.hasMatchedOption("--once");
-        MqttSettings settings = new MqttSettings(topics, discovery != null, once, rate(line), line.hasMatchedOption("--from-end"));
+        boolean dryRun = line.hasMatchedOption("--dry-run");
+        boolean isPaced = !dryRun && !line.hasMatchedOption("--rate");
+        MqttSettings settings = new MqttSettings(topics, discovery != null, once, rate(line), isPaced, line.hasMatchedOption("--from-end"));
         ProgressLine shown = new ProgressLine(err);
         GroupReader reader = new GroupReader(line, !once, shown);
         try (BridgeMetrics metrics = new BridgeMetrics(line, shown)) {
-            if (line.hasMatchedOption("--dry-run")) {
+            if (dryRun) {
                 StateTopics states = new StateTopics(topics, discovery == null ? null : new HomeAssistant(topics), List.of(),
                         System::currentTimeMillis);
                 MqttOutput output = new MqttOutput(new PrintedPublications(out), settings, states, null, shown);
-                reader.catchUpAndRead(new ReadingProgress(), output, output);
+                new MqttFeed(reader, output, settings, shown, StateCheckpoint.NONE.start()).run();
                 output.close();
             } else {
                 new MqttBridge(broker(line), settings, timing, reader, shown, BridgeOptions.name()).run();
             }
         }
         shown.clear();
-        return 0;
+        return shown.exitCode();
     }
 
     @Override
@@ -116,8 +118,8 @@ public final class MqttCommand implements Subcommand {
 
     private static int rate(ParseResult line) throws UsageException {
         String text = line.matchedOptionValue("--rate", null);
-        if (text != null && !text.matches("[1-9]\\d{0,6}")) {
-            throw new UsageException("--rate " + text + " must be a whole number of messages a second, from 1 to 9999999");
+        if (text != null && !text.matches("0|[1-9]\\d{0,6}")) {
+            throw new UsageException("--rate " + text + " must be a whole number of messages a second, from 1 to 9999999, or 0 for no limit");
         }
         return text == null ? 0 : Integer.parseInt(text);
     }

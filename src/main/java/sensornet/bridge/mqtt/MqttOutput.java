@@ -3,7 +3,6 @@ package sensornet.bridge.mqtt;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import sensornet.bridge.GroupReader;
 import sensornet.bridge.ProgressLine;
 import sensornet.bridge.TargetFailure;
 import sensornet.client.ReadingFeed;
@@ -18,7 +17,7 @@ import sensornet.internal.revision.Revision;
  * out. The feed may begin earlier than that: readings that were sent before only update the states. The thread that ends the
  * process may call {@link #close}.
  */
-public final class MqttOutput implements ReadingFeed.Sink, GroupReader.Backlog {
+public final class MqttOutput implements ReadingFeed.Sink {
     private static final int MOST_UNSAVED = 1_000;
     private static final long CHECKPOINT_NANOS = 10_000_000_000L;
 
@@ -31,6 +30,10 @@ public final class MqttOutput implements ReadingFeed.Sink, GroupReader.Backlog {
     private final ReadingProgress sent;
     /** Whether the readings up to the end of the record are left out. No progress is saved meanwhile, so a restart does the same. */
     private boolean skipping;
+    /** Whether the feed's readings only update the states, because a {@link #backlog} sends them later. */
+    private boolean holding;
+    /** The position up to which the states have been updated. */
+    private String statePosition;
     private int unsaved;
     private final AtomicLong readings = new AtomicLong();
     /** Published, and perhaps not yet acknowledged. */
@@ -51,6 +54,7 @@ public final class MqttOutput implements ReadingFeed.Sink, GroupReader.Backlog {
         this.mostUnsaved = settings.rate() == 0 ? MOST_UNSAVED : Math.min(MOST_UNSAVED, settings.rate());
         this.skipping = progress == null && settings.fromEnd();
         this.sent = progress == null ? StateCheckpoint.NONE.start() : ReadingProgress.parse(progress.text());
+        this.statePosition = sent.position();
         this.unsettled = skipping ? null : sent.text();
         this.settled = unsettled;
         this.line = line;
@@ -70,9 +74,16 @@ public final class MqttOutput implements ReadingFeed.Sink, GroupReader.Backlog {
         }
     }
 
-    /** It is not sent, but counts for the progress. */
     @Override
     public synchronized void undone(CommittedReading reading, String position) {
+        heardAt = System.nanoTime();
+        if (!holding) {
+            passOver(reading, position);
+        }
+    }
+
+    /** It is not sent, but counts for the progress. */
+    private synchronized void passOver(CommittedReading reading, String position) {
         heardAt = System.nanoTime();
         if (!closing && !closed && sent.isNew(reading.origin(), reading.counter())) {
             sent.note(reading.origin(), reading.counter());
@@ -93,6 +104,19 @@ public final class MqttOutput implements ReadingFeed.Sink, GroupReader.Backlog {
             return;
         }
         heardAt = System.nanoTime();
+        if (mayBePresent) {
+            states.offer(reading, this::send);
+        }
+        if (!holding) {
+            publish(reading, position);
+        }
+        statePosition = position;
+    }
+
+    private synchronized void publish(CommittedReading reading, String position) throws TargetFailure {
+        if (closed) {
+            return;
+        }
         boolean isNew = sent.isNew(reading.origin(), reading.counter());
         if (isNew && !skipping) {
             Map<String, String> identity = new LinkedHashMap<>();
@@ -107,12 +131,51 @@ public final class MqttOutput implements ReadingFeed.Sink, GroupReader.Backlog {
             sent.note(reading.origin(), reading.counter());
             sent.reached(position);
         }
-        if (mayBePresent) {
-            states.offer(reading, this::send);
-        }
         if (unsaved >= mostUnsaved) {
             save(false);
         }
+    }
+
+    /** Returns a sink that publishes readings at the given pace. They do not update the states, which are further ahead. */
+    ReadingFeed.Sink backlog(RateLimit pace) {
+        return new ReadingFeed.Sink() {
+            @Override
+            public void reading(CommittedReading reading, String position) throws TargetFailure {
+                if (!closing) {
+                    pace.await();
+                    publish(reading, position);
+                }
+            }
+
+            @Override
+            public void undone(CommittedReading reading, String position) {
+                passOver(reading, position);
+            }
+
+            @Override
+            public void pause() throws TargetFailure {
+                MqttOutput.this.pause();
+            }
+
+            @Override
+            public void changed(long sequence) {
+                line.changed(sequence);
+            }
+
+            @Override
+            public void missed(long first) {
+                noteMissed(first);
+            }
+        };
+    }
+
+    synchronized void holdReadings(boolean hold) {
+        holding = hold && !skipping;
+    }
+
+    /** Returns a copy of the progress, from which a backlog starts. */
+    synchronized ReadingProgress progress() {
+        return ReadingProgress.parse(sent.text());
     }
 
     private void send(Publication publication) throws TargetFailure {
@@ -139,12 +202,13 @@ public final class MqttOutput implements ReadingFeed.Sink, GroupReader.Backlog {
         }
     }
 
-    @Override
-    public synchronized void behind() {
+    /** Holds the states back until {@link #reachedEnd}. They reflect the log up to the given position. */
+    public synchronized void behind(String position) {
+        statePosition = position;
         states.caughtUp(false);
     }
 
-    @Override
+    /** @param caughtUp false if reading to the end took so long that the states may be outdated; then this is called again */
     public synchronized void reachedEnd(boolean caughtUp) throws TargetFailure {
         if (closing || closed) { // readings may have been passed over
             return;
@@ -162,7 +226,7 @@ public final class MqttOutput implements ReadingFeed.Sink, GroupReader.Backlog {
         saveProgress();
         states.publish(allStates, this::send);
         if (states.isPublished() && (closed || System.nanoTime() - checkpointDue >= 0)) {
-            StateCheckpoint now = new StateCheckpoint(sent.position(), states.size());
+            StateCheckpoint now = new StateCheckpoint(statePosition, states.size());
             if (!now.equals(checkpoint)) {
                 settle();
                 publisher.send(Publication.retained(topics.stateProgress(), now.text()));
@@ -193,6 +257,12 @@ public final class MqttOutput implements ReadingFeed.Sink, GroupReader.Backlog {
 
     @Override
     public synchronized void missed(long first) {
+        if (!holding) {
+            noteMissed(first);
+        }
+    }
+
+    private synchronized void noteMissed(long first) {
         if (!skipping && first > sent.sequence() + 1) {
             line.missed(first);
         }

@@ -6,7 +6,8 @@ package sensornet.bridge.mqtt;
  * @param discovery whether to publish discovery messages for Home Assistant
  * @param once whether to exit at the end of the history; the first failure then also ends the run
  * @param rate the maximum messages per second, or 0 for no limit
+ * @param isPaced whether a backlog is sent at the default pace, because the user has chosen no rate
  * @param fromEnd whether the first run skips the readings that are already recorded
  */
-record MqttSettings(Topics topics, boolean discovery, boolean once, int rate, boolean fromEnd) {
+record MqttSettings(Topics topics, boolean discovery, boolean once, int rate, boolean isPaced, boolean fromEnd) {
 }

@@ -56,6 +56,6 @@ final class RetainedStates {
      * the progress to get all readings again.
      */
     synchronized ReadingProgress start(ReadingProgress sent) {
-        return (isComplete() && checkpoint.start().sequence() <= sent.sequence() ? checkpoint : StateCheckpoint.NONE).start();
+        return (isComplete() && sent.sequence() > 0 ? checkpoint : StateCheckpoint.NONE).start();
     }
 }

@@ -3,8 +3,8 @@ package sensornet.bridge.mqtt;
 import sensornet.client.ReadingProgress;
 
 /**
- * The log position that the retained MQTT states reflect. It lags behind the published readings while a backlog is sent, so the next bridge
- * reads from here but publishes only the new readings.
+ * The log position that the retained MQTT states reflect. It is ahead of the published readings while a backlog is sent, and otherwise a
+ * little behind them.
  *
  * @param sensors the number of retained states at this position
  */

@@ -88,7 +88,7 @@ final class StateTopics {
         if (caughtUp && discovery != null && discovery.refresh()) {
             for (SensorState state : sensors.values()) {
                 for (Publication message : unpublished.containsKey(state.id()) ? List.<Publication>of()
-                        : discovery.messages(state, clock.getAsLong())) {
+                        : discovery.messages(state, sensors::get, clock.getAsLong())) {
                     outlet.send(message);
                 }
             }
@@ -104,7 +104,7 @@ final class StateTopics {
 
     private void publish(SensorState state, Outlet outlet) throws TargetFailure {
         long now = clock.getAsLong();
-        for (Publication message : discovery == null ? List.<Publication>of() : discovery.messages(state, now)) {
+        for (Publication message : discovery == null ? List.<Publication>of() : discovery.messages(state, sensors::get, now)) {
             outlet.send(message);
         }
         outlet.send(state.message(topics, now)); // Send the state last, since the next bridge treats its values as published.

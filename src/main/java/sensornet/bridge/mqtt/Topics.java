@@ -19,7 +19,7 @@ public record Topics(String prefix) {
     }
 
     /** How far the readings were sent. */
-    String progress() {
+    public String progress() {
         return prefix + "/progress";
     }
 

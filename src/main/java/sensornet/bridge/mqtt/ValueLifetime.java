@@ -69,6 +69,12 @@ final class ValueLifetime {
         return lifetime == 0 ? HOUR : lifetime;
     }
 
+    /** Returns the milliseconds without a reading after which the sensor counts as silent. */
+    long quietAfter() {
+        boolean isRestored = lifetime > 0 && pauses <= 2; // Only the lifetime survives a takeover, and it bounds the interval.
+        return UsualInterval.quietAfter(isRestored ? lifetime / INTERVALS : usual.millis());
+    }
+
     /** Returns the estimated lifetime in milliseconds, or 0 while it is unknown. */
     long learned() {
         return lifetime;

@@ -50,19 +50,26 @@ final class BridgeRig implements AfterEachCallback {
     }
 
     int run(PrintStream err, FakePeer peer, String... more) throws UsageException, IOException {
-        List<String> all = new ArrayList<>(List.of("--broker", "127.0.0.1:" + broker.port(), "--topic", TOPICS.prefix(), "--peer",
-                peer.address()));
+        return run(err, broker.port(), peer.address(), more);
+    }
+
+    int run(PrintStream err, int brokerPort, String peer, String... more) throws UsageException, IOException {
+        List<String> all = new ArrayList<>(List.of("--broker", "127.0.0.1:" + brokerPort, "--topic", TOPICS.prefix(), "--peer", peer));
         all.addAll(List.of(more));
         MqttCommand command = new MqttCommand(new MqttTiming(500, 500, 2_000));
         return command.run(new CommandLine(command.spec()).parseArgs(all.toArray(String[]::new)), System.out, err);
     }
 
     Running start(FakePeer peer, String... more) {
+        return start(peer.address(), more);
+    }
+
+    Running start(String peer, String... more) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream err = new PrintStream(said, true, StandardCharsets.UTF_8);
         Running running = new Running(new Thread(() -> {
             try {
-                run(err, peer, more);
+                run(err, broker.port(), peer, more);
             } catch (UsageException | IOException e) {
                 err.println("ended: " + e.getMessage());
             }

@@ -20,11 +20,13 @@ import java.util.regex.Pattern;
 final class FakePeer {
     private static final String HEADER = "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa,origin,n,position\n";
     private static final Pattern AFTER = Pattern.compile("after=x-(\\d+)");
+    private static final Pattern LIMIT = Pattern.compile("limit=(\\d+)");
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<String> rows = new ArrayList<>();
     private final AtomicInteger signs = new AtomicInteger();
+    private volatile int expired;
 
     FakePeer() throws IOException {
         server.createContext("/", this::answer);
@@ -40,15 +42,28 @@ final class FakePeer {
         return this;
     }
 
+    /** Lets the first readings expire. */
+    FakePeer expire(int readings) {
+        expired = readings;
+        return this;
+    }
+
     private void answer(HttpExchange exchange) throws IOException {
         String query = String.valueOf(exchange.getRequestURI().getQuery());
         Matcher after = AFTER.matcher(query);
         int next = after.find() ? Integer.parseInt(after.group(1)) : 0;
+        Matcher limit = LIMIT.matcher(query);
+        int left = limit.find() ? Integer.parseInt(limit.group(1)) : Integer.MAX_VALUE;
         exchange.sendResponseHeaders(200, 0);
         try (OutputStream out = exchange.getResponseBody()) {
             out.write(HEADER.getBytes(StandardCharsets.US_ASCII));
-            while (exchange.getRequestURI().getPath().equals("/readings")) {
-                List<String> more = rowsFrom(next);
+            if (next < expired) {
+                next = expired;
+                out.write(("#from " + (next + 1) + "\n").getBytes(StandardCharsets.US_ASCII));
+            }
+            while (left > 0 && exchange.getRequestURI().getPath().equals("/readings")) {
+                List<String> more = rowsFrom(next, query.contains("follow")).stream().limit(left).toList();
+                left -= more.size();
                 next += more.size();
                 out.write((String.join("", more) + "\n").getBytes(StandardCharsets.US_ASCII));
                 out.flush();
@@ -62,8 +77,8 @@ final class FakePeer {
         }
     }
 
-    private synchronized List<String> rowsFrom(int next) throws InterruptedException {
-        if (next >= rows.size()) {
+    private synchronized List<String> rowsFrom(int next, boolean follow) throws InterruptedException {
+        if (follow && next >= rows.size()) {
             wait(100);
         }
         return List.copyOf(rows.subList(Math.min(next, rows.size()), rows.size()));

@@ -16,7 +16,7 @@ class HomeAssistantTest {
     void aQuantityMayHaveTheNameOfAMethodOfPython() {
         SensorState state = new SensorState("attic");
         state.offer(TestRecord.reading("1", "2026-01-01T00:00:00Z", "attic", "", "", "", "items=3"), 0, true);
-        Map<?, ?> config = (Map<?, ?>) JsonReader.read(discovery.messages(state, 0).get(0).payload());
+        Map<?, ?> config = (Map<?, ?>) JsonReader.read(discovery.messages(state, id -> state, 0).get(0).payload());
         assertEquals("{{ value_json['items'] if value_json['items'] is number else '' }}", config.get("value_template"));
     }
 

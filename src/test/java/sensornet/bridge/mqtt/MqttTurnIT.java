@@ -16,6 +16,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.bridge.BridgeStatus;
 import sensornet.sensor.Eventually;
 import sensornet.sensor.Mosquitto;
@@ -59,6 +61,39 @@ class MqttTurnIT {
         awaitText(rig.heard(TOPICS.progress()), "a/1 2");
         awaitText(rig.heard(TOPICS.state("attic")), "\"temperature_c\":2");
         assertEquals(List.of(), readings);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--from-end", "--rate=1000"})
+    void standbyResumesAtTheLastProgressAfterTheBrokerHasLostIt(String option) throws Exception {
+        Mosquitto broker = rig.broker(dir);
+        FakePeer peer = peer(2);
+        BridgeRig.Running active = rig.start(peer);
+        awaitText(rig.heard(TOPICS.progress()), "a/1 2");
+        BridgeRig.Running standby = rig.start(peer, option);
+        Eventually.until(standby::said, () -> standby.said().contains("standing by"));
+        broker.kill9();
+        active.stop();
+        peer.add(Instant.now(), "attic", "3,,");
+        broker.start();
+        List<String> readings = rig.heard(TOPICS.readings("attic"));
+        awaitText(readings, "\"temperature_c\":3");
+        assertEquals(1, readings.size(), readings::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--from-end", "--rate=1000"})
+    void lateProgressMessageIsNotTakenForAFirstRun(String option) throws Exception {
+        Mosquitto broker = rig.broker(dir);
+        FakePeer peer = peer(2);
+        rig.run(System.err, peer, "--once");
+        List<String> readings = rig.heard(TOPICS.readings("attic"));
+        peer.add(Instant.now(), "attic", "3,,");
+        try (DelayingRelay relay = new DelayingRelay(broker.port(), "sensornet progress", 1_400)) {
+            rig.run(System.err, relay.port(), peer.address(), "--once", option);
+        }
+        awaitText(readings, "\"temperature_c\":3");
+        assertEquals(1, readings.size(), readings::toString);
     }
 
     @Test

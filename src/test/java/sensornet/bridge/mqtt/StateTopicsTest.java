@@ -75,7 +75,7 @@ class StateTopicsTest {
     @Test
     void homeAssistantDiscoveryIsUpdatedWhenASensorIsRenamedOrHidden() throws TargetFailure {
         Catalog[] catalog = {Catalog.EMPTY};
-        states = new StateTopics(TOPICS, new HomeAssistant(TOPICS, () -> catalog[0]), List.of(), () -> now);
+        states = new StateTopics(TOPICS, new HomeAssistant(TOPICS, () -> catalog[0], id -> false), List.of(), () -> now);
         states.caughtUp(true);
         reading(0, 0, "1", "");
         Publication first = last("/config");

@@ -1,0 +1,129 @@
+package sensornet.bridge.mqtt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static sensornet.bridge.mqtt.BridgeRig.awaitText;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.sensor.Eventually;
+import sensornet.sensor.Mosquitto;
+
+/** Tests how a backlog reaches the subscribers of a real broker. */
+class MqttBacklogIT {
+    @TempDir
+    Path dir;
+    @RegisterExtension
+    final BridgeRig rig = new BridgeRig();
+
+    private static FakePeer add(FakePeer peer, int readings) {
+        Instant start = Instant.now().minusSeconds(readings);
+        for (int n = 0; n < readings; n++) {
+            peer.add(start.plusSeconds(n), "meter", n + ",,");
+        }
+        return peer;
+    }
+
+    private static void assertEachOnceInOrder(int count, List<String> readings) {
+        Eventually.until(() -> readings.size() + " of " + count + " readings", () -> readings.size() >= count);
+        assertEquals(IntStream.rangeClosed(1, count).mapToObj(Integer::toString).toList(),
+                readings.stream().map(each -> each.replaceAll("\\{\"sequence\":(\\d+),.*", "$1")).toList());
+    }
+
+    @Test
+    void slowSubscriberGetsTheWholeBacklog() throws Exception {
+        Mosquitto broker = rig.broker(dir, "max_queued_messages 300");
+        MqttSession client = rig.client();
+        client.send(Publication.retained("ready", "ready"));
+        client.settle();
+        Path received = dir.resolve("received");
+        // With the broker's 20 messages in flight, this subscriber takes about 200 a second.
+        try (DelayingRelay relay = new DelayingRelay(broker.port(), "t/readings", 100)) {
+            Process slow = broker.subscribe(received, "-p", "" + relay.port(), "-V", "311", "-q", "1", "-t", "t/readings/#", "-t", "ready");
+            try {
+                Eventually.until("the subscriber is ready", () -> lineCount(received) == 1);
+                assertEquals(0, rig.run(System.err, add(rig.peer(), 900), "--once"));
+                Eventually.until(() -> lineCount(received) - 1 + " of 900 readings", () -> lineCount(received) == 901);
+            } finally {
+                slow.destroyForcibly();
+            }
+        }
+    }
+
+    private static int lineCount(Path file) {
+        try {
+            return Files.readAllLines(file).size();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void statesStayCurrentDuringALongBacklogWhoseDurationIsAnnounced() throws Exception {
+        rig.broker(dir);
+        FakePeer peer = add(rig.peer(), 60_000).add(Instant.now(), "freezer", "-20,,");
+        List<String> readings = rig.heard("t/readings/freezer");
+        List<String> current = rig.heard("t/current/freezer/temperature_c");
+        BridgeRig.Running bridge = rig.start(peer, "--discovery", "homeassistant");
+        awaitText(current, "-20");
+        peer.add(Instant.now(), "freezer", "-5,,");
+        awaitText(current, "\"temperature_c\":-5");
+        assertEquals(List.of(), readings);
+        assertThat(bridge.said()).contains("60001 readings", "10 min").hasLineCount(1);
+    }
+
+    @Test
+    void statesDoNotWaitForAnImportThatExceedsAnExplicitRate() throws Exception {
+        rig.broker(dir);
+        FakePeer peer = add(rig.peer(), 1);
+        rig.start(peer, "--rate", "20");
+        Eventually.until("the bridge follows", () -> peer.signs() > 0);
+        add(peer, 5_000).add(Instant.now(), "freezer", "-5,,");
+        awaitText(rig.heard("t/state/freezer"), "\"temperature_c\":-5");
+    }
+
+    @Test
+    void readingsOfABusyGroupAreSentInAdditionToTheBacklog() throws Exception {
+        rig.broker(dir, "max_queued_messages 0");
+        List<String> readings = rig.heard("t/readings/#");
+        FakePeer peer = add(rig.peer(), 500);
+        rig.start(peer);
+        Eventually.until("the backlog has begun", () -> !readings.isEmpty());
+        for (int burst = 0; burst < 60; burst++) { // These would take two minutes at the pace of the backlog.
+            add(peer, 200);
+            LockSupport.parkNanos(100_000_000);
+        }
+        assertEachOnceInOrder(12_500, readings);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "9999999"})
+    void rateOptionLiftsThePaceOfABacklog(String rate) throws Exception {
+        rig.broker(dir, "max_queued_messages 0");
+        List<String> readings = rig.heard("t/readings/#");
+        rig.start(add(rig.peer(), 12_000), "--rate", rate);
+        assertEachOnceInOrder(12_000, readings);
+    }
+
+    @Test
+    void onceExitsWithThreeOnlyIfReadingsExpiredSinceAnEarlierRun() throws Exception {
+        rig.broker(dir);
+        FakePeer peer = add(rig.peer(), 5).expire(2);
+        assertEquals(0, rig.run(System.err, peer, "--once"));
+        assertEquals(0, rig.run(System.err, add(peer, 5).expire(5), "--once"));
+        assertEquals(3, rig.run(System.err, add(peer, 5).expire(11), "--once"));
+        awaitText(rig.heard("t/progress"), "a/1 15");
+        assertEquals(0, rig.run(System.err, peer, "--once"));
+    }
+}
