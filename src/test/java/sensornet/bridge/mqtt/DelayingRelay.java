@@ -12,8 +12,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** Relays connections to a broker, and delays each packet from the broker that contains a given text. */
+/** Relays connections to a broker, and delivers the broker's packets that contain a given text one by one, each after a delay. */
 final class DelayingRelay implements AutoCloseable {
     private final String text;
     private final long delayMs;
@@ -27,14 +28,17 @@ final class DelayingRelay implements AutoCloseable {
             Socket client = server.accept();
             Socket broker = new Socket(InetAddress.getLoopbackAddress(), brokerPort);
             untilClosed(broker, () -> send(packet(client), broker));
-            untilClosed(client, () -> deliver(packet(broker), client));
+            AtomicLong due = new AtomicLong(System.nanoTime());
+            untilClosed(client, () -> deliver(packet(broker), client, due));
             return null;
         });
     }
 
-    private Object deliver(byte[] packet, Socket client) {
+    private Object deliver(byte[] packet, Socket client, AtomicLong due) {
         boolean isDelayed = new String(packet, StandardCharsets.ISO_8859_1).contains(text);
-        return timer.schedule(() -> send(packet, client), isDelayed ? delayMs : 0, TimeUnit.MILLISECONDS);
+        long now = System.nanoTime();
+        long at = isDelayed ? due.updateAndGet(last -> Math.max(last, now) + delayMs * 1_000_000) : now;
+        return timer.schedule(() -> send(packet, client), at - now, TimeUnit.NANOSECONDS);
     }
 
     private static Object send(byte[] packet, Socket to) throws IOException {

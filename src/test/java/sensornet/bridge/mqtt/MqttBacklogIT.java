@@ -48,8 +48,8 @@ class MqttBacklogIT {
         client.send(Publication.retained("ready", "ready"));
         client.settle();
         Path received = dir.resolve("received");
-        // With the broker's 20 messages in flight, this subscriber takes about 200 a second.
-        try (DelayingRelay relay = new DelayingRelay(broker.port(), "t/readings", 100)) {
+        // This subscriber takes 125 messages a second.
+        try (DelayingRelay relay = new DelayingRelay(broker.port(), "t/readings", 8)) {
             Process slow = broker.subscribe(received, "-p", "" + relay.port(), "-V", "311", "-q", "1", "-t", "t/readings/#", "-t", "ready");
             try {
                 Eventually.until("the subscriber is ready", () -> lineCount(received) == 1);
