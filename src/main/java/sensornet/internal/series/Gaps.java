@@ -20,7 +20,7 @@ public final class Gaps {
     private static final long HOUR = 3_600_000;
     private static final int RECURRENCES = 4;
     /** This many long pauses in a row indicate a slower reporting interval rather than lost radio packets. */
-    private static final int SLOW_RUN = 6;
+    static final int SLOW_RUN = 6;
     /** A chart line with several empty stretches is treated as continuous data only if it has this many filled buckets per stretch. */
     private static final int DENSE_RUN = 30;
 
@@ -86,6 +86,24 @@ public final class Gaps {
         int earlier = longestSlowRun(pauses, -1, before, missedMs);
         int later = longestSlowRun(pauses, 1, after, missedMs);
         return Math.max(earlier, later) >= SLOW_RUN && Math.min(earlier, later) <= 1;
+    }
+
+    /** Counts the run of equal or longer pauses that includes this one. A changed interval or an imported file gives a long run. */
+    static int runLength(IntToLongFunction pauses, int before, int after) {
+        return 1 + longPausesInARow(pauses, -1, before) + longPausesInARow(pauses, 1, after);
+    }
+
+    /** Counts the adjoining pauses that are about as long or longer. Brief bursts, such as a repeated radio message, do not end the run. */
+    private static int longPausesInARow(IntToLongFunction pauses, int direction, int count) {
+        long aboutAsLong = pauses.applyAsLong(0) * 3 / 4;
+        int run = 0;
+        long burstMs = 0;
+        for (int i = 1; i <= Math.min(count, NEIGHBOURS) && burstMs < MIN_GAP_MS; i++) {
+            long pause = pauses.applyAsLong(direction * i);
+            run += pause >= aboutAsLong ? 1 : 0;
+            burstMs = pause >= aboutAsLong ? 0 : burstMs + pause;
+        }
+        return run;
     }
 
     /** Returns the largest number of consecutive pauses longer than {@code missedMs} in the given direction. */
@@ -156,6 +174,12 @@ public final class Gaps {
         if (isDense && emptyMs >= MIN_GAP_MS) {
             return true;
         }
-        return isGap(k -> (at[i + k + 1] - at[i + k]) * Math.round(partMs), Math.max(0, i - 1), Math.max(0, filled - 1 - i));
+        IntToLongFunction pauses = k -> (at[i + k + 1] - at[i + k]) * Math.round(partMs);
+        int before = Math.max(0, i - 1);
+        int after = Math.max(0, filled - 1 - i);
+        // Equal pauses can differ by one bucket, so the neighbours are rounded up.
+        IntToLongFunction generous = k -> pauses.applyAsLong(k) + (k == 0 ? 0 : Math.round(partMs));
+        boolean isLongSilence = limitMs > 0 && emptyMs > Math.max(limitMs, HOUR);
+        return (isLongSilence && runLength(generous, before, after) < SLOW_RUN) || isGap(pauses, before, after);
     }
 }

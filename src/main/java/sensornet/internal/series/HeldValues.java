@@ -96,6 +96,7 @@ public final class HeldValues {
     private final LongFunction<SilenceLimit.Terms> terms;
     private final Sink sink;
     private final IntervalEstimator estimator = new IntervalEstimator();
+    private final Dropouts dropouts = new Dropouts();
     private final HeldState state;
     private long taken;
     private long passed;
@@ -185,12 +186,16 @@ public final class HeldValues {
         int before = (int) Math.min(Gaps.NEIGHBOURS, passed);
         int after = Math.clamp(taken - passed - 2, 0, Gaps.NEIGHBOURS);
         IntToLongFunction pauses = k -> k == 0 ? length : pause(k);
-        boolean missedThree = taken == 1 || (Gaps.isGap(pauses, before, after) && !held.hasActiveProbeUpTo(next));
+        estimator.take(held.time);
+        SilenceLimit learned = estimator.limit();
+        SilenceLimit limit = learned.under(terms.apply(held.time));
+        boolean standsOut = Gaps.isGap(pauses, before, after);
+        held.silenceLimitMs = (standsOut ? learned : dropouts.unadapted(held.time, learned)).under(limit.terms()).millis();
+        boolean isDropout = dropouts.take(held.time, length, learned, () -> Gaps.runLength(pauses, before, after));
+        boolean missedThree = taken == 1 || ((standsOut || isDropout) && !held.hasActiveProbeUpTo(next));
         if (missedThree && isIntervalOfSlowerPace(pauses, before, after)) {
             interval = pause(-1);
         }
-        estimator.take(held.time);
-        SilenceLimit limit = estimator.limit().under(terms.apply(held.time));
         boolean mayStillBeUploaded = awaitsUpload && passed + 1 == taken && length <= limit.millis();
         boolean isGap = limit.isGap(length, missedThree) && !mayStillBeUploaded;
         long maxHoldMs = longestHold(length, isGap, limit, before, after);
@@ -202,7 +207,6 @@ public final class HeldValues {
         }
         long until = held.time + Math.min(length, maxHoldMs);
         held.includeOtherProbes(until);
-        held.silenceLimitMs = limit.millis();
         sink.hold(held, until);
         passed++;
     }

@@ -16,12 +16,16 @@ class GapsTest {
 
     /** Of a day with readings at these seconds. */
     private static long minutesWithoutData(IntPredicate isRead) {
+        return minutesWithoutData(DAY, isRead);
+    }
+
+    private static long minutesWithoutData(int seconds, IntPredicate isRead) {
         long[] held = {0};
         HeldValues values = new HeldValues(ColumnMeaning.of("temperature_c"), time -> SilenceLimit.Terms.NONE,
                 (reading, until) -> held[0] += until - reading.time());
-        IntStream.range(0, DAY).filter(isRead).forEach(second -> values.add(second * 1_000L, 4));
-        values.finish(DAY * 1_000L, false);
-        return Math.round((DAY - held[0] / 1_000.0) / 60);
+        IntStream.range(0, seconds).filter(isRead).forEach(second -> values.add(second * 1_000L, 4));
+        values.finish(seconds * 1_000L, false);
+        return Math.round((seconds - held[0] / 1_000.0) / 60);
     }
 
     private static int gapsInChart(int parts, IntPredicate isRead) {
@@ -46,6 +50,43 @@ class GapsTest {
     @Test
     void consecutiveOutagesAllCountAsGaps() {
         assertEquals(90, minutesWithoutData(s -> s % 60 == 0 && (s / 7_200 != 3 || s % 2_400 >= 1_800)));
+    }
+
+    /** The sensor reports every minute for two hours, and then begins to drop out. */
+    @ParameterizedTest
+    @CsvSource({"4, 180, 30", "5, 180, 30", "5, 180, 0", "7, 120, 0", "5, 30, 0", "5, 60, 55", "12, 30, 5", "20, 10, 2"})
+    void everyDropoutOfASeriesIsAGap(int count, int minutes, int minutesBetween) {
+        int every = 60 * (minutes + minutesBetween);
+        IntPredicate isLost = s -> s > 7_200 && s < 7_200 + count * every && (s - 7_201) % every < 60 * minutes - 1;
+        assertEquals(count * (minutes - 1), minutesWithoutData(s -> s % 60 == 0 && !isLost.test(s)));
+    }
+
+    @Test
+    void deviceThatSleepsForHoursFromTheStartHasNoGaps() {
+        assertEquals(0, minutesWithoutData(s -> s % 300 == 0 && s % 10_800 <= 2_700));
+    }
+
+    @Test
+    void slowerRadioSensorThatRepeatsItsMessagesHasNoGapsAfterAFastSensor() {
+        assertEquals(0, minutesWithoutData(s -> s < DAY / 2 ? s % 15 == 0 : s % 600 < 3));
+    }
+
+    @Test
+    void sensorThatSwitchesToBurstsForGoodHasGapsOnlyAtFirst() {
+        assertEquals((3 + 24) * 7, minutesWithoutData(s -> s % 60 == 0 && (s < 7_200 || s % 600 <= 120)));
+    }
+
+    @Test
+    void lastingChangeToAnIntervalOfHoursHasGapsOnlyWhileItRaisesAlarms() {
+        assertEquals(3 * 119, minutesWithoutData(4 * DAY, s -> s % (s < DAY ? 60 : 7_200) == 0));
+    }
+
+    @Test
+    void chartShowsEveryDropoutOfAMonitoredSensorButNoGapsAmongSlowerReadings() {
+        long[] dropouts = IntStream.range(0, 288).mapToLong(i -> i >= 40 && i < 250 && (i - 40) % 42 < 35 ? 0 : 1).toArray();
+        assertEquals(5, Gaps.inParts(dropouts, 300_000, 1_200_000).size());
+        long[] imported = IntStream.range(0, 288).mapToLong(i -> i >= 144 || i % 6 == 0 ? 1 : 0).toArray();
+        assertEquals(0, Gaps.inParts(imported, 300_000, 1_200_000).size());
     }
 
     @Test
