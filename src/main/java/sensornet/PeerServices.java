@@ -151,7 +151,7 @@ final class PeerServices implements AutoCloseable {
     private ReportSource reportSource() {
         long expired = held().before();
         return new ReportSource(config.group(), config.peerDir(), new RecordView(history, delivered.getAsLong(), catalog.get(), () -> { }),
-                expired + 1, logbook, catalog, System.currentTimeMillis(), alarms::isCurrent);
+                expired + 1, config.storage().keepFor() != null, logbook, catalog, System.currentTimeMillis(), alarms::isCurrent);
     }
 
     private DiskSpace.Held held() {
@@ -179,7 +179,7 @@ final class PeerServices implements AutoCloseable {
     void serve(HttpFront http, PeerPages.Host host) {
         Path directory = config.peerDir();
         ExportRoutes exports = new ExportRoutes(config.group(), directory, history, logbook, catalog, delivered, this::held,
-                alarms::isCurrent);
+                config.storage().keepFor() != null, alarms::isCurrent);
         PeerPages.serve(http, host,
                 new PeerPages.Sources(directory, history, feed, currentValues, logbook, catalog, imports.desk(), exports),
                 new PeerPages.Monitoring(alarms, health::isMonitored, config.notifySettings(), alarms.notifier(), summaries));

@@ -26,6 +26,7 @@ import sensornet.csvfile.CheckedFile;
 import sensornet.csvfile.CsvBlocks;
 import sensornet.csvfile.CsvName;
 import sensornet.feed.RecordFeed;
+import sensornet.internal.past.ValidityPeriod;
 import sensornet.internal.series.Extent;
 import sensornet.internal.series.RowMask;
 import sensornet.internal.series.Totals;
@@ -48,6 +49,8 @@ public final class SensorHistory implements AutoCloseable {
     private static final long AT_ONCE_NANOS = 50_000_000;
     /** After each piece of work the thread rests this many times as long, so it takes at most two percent of a processor. */
     private static final int REST = 50;
+    /** Rows whose numbers are this close were recorded at about the same time. */
+    private static final int SAME_TIME_ROWS = 10_000;
 
     /**
      * @param from milliseconds since 1970; null: from the first reading on
@@ -241,19 +244,30 @@ public final class SensorHistory implements AutoCloseable {
         }
     }
 
-    /** The time of the row with the lowest number, up to which rows have expired; {@link Long#MAX_VALUE} if there is none. */
-    public long beginning() throws IOException {
-        NavigableMap<Long, Long> firstRows = new TreeMap<>(Map.of(Long.MAX_VALUE, Long.MAX_VALUE));
+    /**
+     * Returns the time up to which rows have expired, or {@link Long#MAX_VALUE} if no rows are left. That is the time of the row with the
+     * lowest number, unless its date is impossible, or the other sensors that recorded then show that its clock was ahead.
+     */
+    public long beginning(long now) throws IOException {
+        NavigableMap<Long, Long> firstRows = new TreeMap<>();
+        boolean hasRows = false;
         for (String sensor : new CsvReadings(this).sensors()) {
             try (CsvBlocks csv = open(sensor, RowMask.NONE)) {
                 csv.read(csv.headerLength, (int) Math.min(csv.buf.length, csv.size() - csv.headerLength));
-                csv.forEach(row -> firstRows.put(row.sequence(), row.time()));
-                firstRows.tailMap(firstRows.firstKey(), false).clear();
+                NavigableMap<Long, Long> rows = new TreeMap<>();
+                csv.forEach(row -> rows.put(row.sequence(), row.time()));
+                hasRows |= !rows.isEmpty();
+                rows.values().removeIf(time -> time < ValidityPeriod.EARLIEST_MS || time > now);
+                Optional.ofNullable(rows.firstEntry()).ifPresent(first -> firstRows.put(first.getKey(), first.getValue()));
             } catch (NoSuchFileException e) {
                 LOG.trace("the last rows of {} have just expired", sensor);
             }
         }
-        return firstRows.firstEntry().getValue();
+        if (firstRows.isEmpty()) {
+            return hasRows ? ValidityPeriod.EARLIEST_MS : Long.MAX_VALUE;
+        }
+        List<Long> times = firstRows.headMap(firstRows.firstKey() + SAME_TIME_ROWS).values().stream().sorted().toList();
+        return Math.min(firstRows.firstEntry().getValue(), times.get((times.size() - 1) / 2));
     }
 
     /** The rows of that sensor which no answer includes. */

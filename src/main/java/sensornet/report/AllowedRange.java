@@ -130,10 +130,10 @@ final class AllowedRange {
         return some.stream().anyMatch(term -> !term.bounds.isEmpty());
     }
 
-    /** Returns the term that contains the time, which must be within the report period. */
+    /** Returns the term that contains the time. The first term also stands for the time before the report period. */
     Term at(long time) {
         if (time < last.from || time >= last.to) {
-            last = terms.floorEntry(time).getValue();
+            last = terms.floorEntry(Math.max(time, terms.firstKey())).getValue();
         }
         return last;
     }

@@ -112,15 +112,15 @@ record Overview(Writer out, ReportPeriod period) {
                 Column.text("Before"), Column.text("After"), Column.text("By")), rows);
     }
 
-    /** Writes the table of daily checks, if there are any. Days before the first sensor was installed are not flagged as unchecked. */
-    void checks(List<DailyCheck> checks, List<QuantityText> all) throws IOException {
+    /** Writes the table of daily checks, if there are any. Future days, and days before the first sensor, are not flagged as unchecked. */
+    void checks(List<DailyCheck> checks, List<QuantityText> all, long now) throws IOException {
         long since = all.stream().mapToLong(text -> text.summary().total().recordedSince().orElse(period.from())).min().orElse(0);
         List<List<String>> rows = new ArrayList<>();
         for (ReportPeriod.Day day : checks.isEmpty() ? List.<ReportPeriod.Day>of() : period.days()) {
             String done = checks.stream().filter(check -> check.at() >= day.from() && check.at() < day.to())
                     .map(check -> ReportText.time(check.at(), period.zone(), ReportText.CLOCK) + " by " + isolated(check.by()))
                     .collect(Collectors.joining(", "));
-            if (day.to() > since || !done.isEmpty()) {
+            if ((day.to() > since && day.from() < now) || !done.isEmpty()) {
                 rows.add(List.of(period.name(day), done.isEmpty() ? marked("not checked") : done));
             }
         }

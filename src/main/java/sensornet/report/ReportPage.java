@@ -87,7 +87,7 @@ final class ReportPage {
         List<PastImport> imports = PastImport.all(source.logbook());
         overview.undoneImports(imports, named);
         overview.laterChanges(imports, named);
-        overview.checks(DailyCheck.between(source.logbook(), period.from(), period.to()), all);
+        overview.checks(DailyCheck.between(source.logbook(), period.from(), period.to()), all, source.now());
         PastDrill.write(out, PastDrill.between(source.logbook(), period.from(), period.to()), period);
         if (alarms.isTruncated()) {
             out.write("<p class=\"bad\">Only the last " + ReportText.count(PeriodAlarms.MAX_ALARMS) + " alarms are shown.</p>\n");

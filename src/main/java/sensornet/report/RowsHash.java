@@ -38,11 +38,17 @@ final class RowsHash {
 
     /** Hashes the rows of all the sensor's ids. {@code begun} is the result of {@link #begin}, whether or not a reader has fed it. */
     void add(NamedSensor sensor, PassingDigest begun) throws IOException {
-        digest = begun.finish(record.heartbeat());
-        for (String id : sensor.ids().subList(1, sensor.ids().size())) {
-            RowDigest.update(digest, record.history(), rowsOf(id), record.heartbeat());
+        for (String id : sensor.ids()) {
+            if (record.history().extent(id, from, to, () -> { }).isEmpty()) {
+                continue; // The file is deleted once its older rows have expired, and awk would then fail.
+            }
+            if (id.equals(sensor.ids().get(0))) {
+                digest = begun.finish(record.heartbeat());
+            } else {
+                RowDigest.update(digest, record.history(), rowsOf(id), record.heartbeat());
+            }
+            files.append(" ./").append(CsvName.of(id));
         }
-        sensor.ids().forEach(id -> files.append(" ./").append(CsvName.of(id)));
     }
 
     private TimeOrderedRows.Question rowsOf(String id) {
@@ -52,9 +58,9 @@ final class RowsHash {
     /** @param why the explanation, printed in the report, of why this hash differs from that of {@code peer verify} */
     Fingerprint fingerprint(String why) {
         return new Fingerprint("this report's rows up to sequence " + record.lastSequence(), HexFormat.of().formatHex(digest.digest()),
-                why + " In the data directory of any host of the group, or of a backup, this command prints the same hash:",
-                "awk -F, '$1 <= " + record.lastSequence() + " && $2 >= \"" + minute(from) + "\" && $2 < \"" + minute(to) + "\"'" + files
-                        + " | sed 's/,*$//' | sha256sum");
+                why + " Until one of these rows expires, this command prints the same hash in the data directory of any host or backup:",
+                "awk -F, '$1 <= " + record.lastSequence() + " && $2 >= \"" + minute(from) + "\" && $2 < \"" + minute(to) + "\"'"
+                        + (files.isEmpty() ? " /dev/null" : files) + " | sed 's/,*$//' | sha256sum");
     }
 
     private static String minute(long time) {

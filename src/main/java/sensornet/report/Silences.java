@@ -24,7 +24,7 @@ final class Silences {
 
     /**
      * @param service the spans in which the sensor was in service; gaps outside them are ignored
-     * @param monitoredUntil the time after which no rule monitors the quantity, so that no silence limit applies
+     * @param monitoredUntil the current time, or the earlier time from which no rule monitors the quantity
      * @param hasBegun whether the quantity has a reading before the period; the time before its first reading is not a silence
      */
     Silences(ReportPeriod period, List<Span> service, long monitoredUntil, boolean hasBegun) {

@@ -22,6 +22,7 @@ import sensornet.export.table.NamedSensor;
 import sensornet.internal.quantity.ValueKind;
 import sensornet.query.Selection.Span;
 import sensornet.report.Excursions.Broken;
+import sensornet.report.Excursions.Ending;
 import sensornet.report.Excursions.Excursion;
 
 /** Builds the verdict's lines: each sensor's worst excursions and longest silence, and who acknowledged or snoozed the alarm. */
@@ -92,13 +93,27 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
         long count = summary.excursionCount();
         List<PastAlarm> raised = PeriodAlarms.about(alarms.of(summary.sensor()), summary, excursion, period);
         String what = subject(summary) + " was " + (worst.isState() ? html(summary.meaning().afterIs(peak)) : "out of range");
-        String when = when(excursion.start(), DurationText.words(excursion.length()));
-        String howFar = worst.isState() ? "" : "; the peak was " + html(peak);
-        String howOften = count == 1 || !isFirstOfQuantity ? ". " : ". It had " + ReportText.count(count, "excursion") + ". ";
+        boolean beganEarlier = summary.beganEarlier(excursion);
+        boolean isUnfinished = excursion.ending() == Ending.PERIOD_OVER;
+        boolean isPartial = beganEarlier || isUnfinished;
+        String when = when(excursion.start(), (isPartial ? "at least " : "") + DurationText.words(excursion.length()));
+        String peakWas = isPartial ? "; the peak in this period was " : "; the peak was ";
+        String howFar = worst.isState() ? "" : peakWas + html(peak);
+        String cutShort = beyondPeriod("excursion", beganEarlier, isUnfinished)
+                + (excursion.ending() == Ending.NO_DATA ? "This excursion had not ended when the data stopped. " : "");
+        String howOften = count == 1 || !isFirstOfQuantity ? "" : "It had " + ReportText.count(count, "excursion") + ". ";
         boolean isBeforeRules = raised.isEmpty() && summary.hadNoRuleDuring(excursion);
         String response = isBeforeRules ? "No rule existed yet, so there was no alarm."
                 : handling(raised, SnoozedTime.of(snoozes, summary.sensor(), excursion.start(), excursion.end()));
-        return what + when + howFar + howOften + response;
+        return what + when + howFar + ". " + howOften + cutShort + response;
+    }
+
+    /** Says so if the period contains only a part of an excursion or a gap. */
+    private static String beyondPeriod(String what, boolean beganEarlier, boolean isUnfinished) {
+        if (beganEarlier) {
+            return "This " + what + " began before the period" + (isUnfinished ? ", and was still going on at its end. " : ". ");
+        }
+        return isUnfinished ? "This " + what + " was still going on at the period's end. " : "";
     }
 
     /** Returns the lines about silences, longest first. Sensors hit by the same outage share a line, to keep the first page short. */
@@ -137,6 +152,7 @@ record VerdictLines(ReportPeriod period, Catalog catalog, PeriodAlarms alarms, L
         boolean hadMore = together.stream().anyMatch(each -> each.summary.silences().count() > 1);
         return ReportText.listed(together.stream().map(each -> subject(each.summary)).toList()) + " had no data"
                 + when(first.gap.from(), length(together)) + cause.map(VerdictLines::because).orElse("") + ". "
+                + beyondPeriod("gap", first.gap.from() == period.from(), first.summary.isUnfinished(first.gap))
                 + (hadMore ? "There were also other gaps longer than the allowed time without data. " : "") + handling(raised, snoozed);
     }
 

@@ -45,7 +45,7 @@ class SummarySurveyTest {
         LiveCatalog catalog = LiveCatalog.following(renaming, stopped -> { }, null);
         try (SensorHistory history = Histories.of(dir)) {
             RecordView view = new RecordView(history, 1, catalog.get(), () -> { });
-            ReportSource source = new ReportSource("lab", dir, view, 1, renaming, catalog, now, alarm -> false);
+            ReportSource source = new ReportSource("lab", dir, view, 1, false, renaming, catalog, now, alarm -> false);
             SummaryFacts facts = new SummarySurvey(source, now - 3_600_000, now, ZoneOffset.UTC).facts(new FindingList(List.of()));
             assertEquals(1, facts.monitored().size());
         }

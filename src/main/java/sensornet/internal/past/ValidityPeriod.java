@@ -22,7 +22,7 @@ import sensornet.logbook.LogbookEvent;
  */
 public record ValidityPeriod(LogbookEvent put, long from, long to, String endedBy) {
     /** The earliest plausible event time. No logbook is older, so an earlier time comes from a host whose clock was not set. */
-    private static final long EARLIEST_MS = Instant.parse("2020-01-01T00:00:00Z").toEpochMilli();
+    public static final long EARLIEST_MS = Instant.parse("2020-01-01T00:00:00Z").toEpochMilli();
 
     /** Returns the periods of all entries of these kinds, in logbook order. Reads the logbook's file. */
     public static List<ValidityPeriod> all(Logbook logbook, Set<String> kinds, long now) {

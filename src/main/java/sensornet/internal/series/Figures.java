@@ -9,7 +9,7 @@ public final class Figures {
     /** The conventional activation energy for the mean kinetic temperature (83.144 kJ/mol), divided by the gas constant. */
     private static final double ACTIVATION_K = 83_144 / 8.3144;
 
-    private final long length;
+    private long length;
     private final DoubleSummaryStatistics values = new DoubleSummaryStatistics();
     private long excludedReadings;
     private double min = Double.NaN;
@@ -58,6 +58,11 @@ public final class Figures {
         endsOutOfRange = isOutOfRange;
         weightedSum += value * ms;
         kineticSum += rate * ms;
+    }
+
+    /** Adds time that lies in the future, but for which a device whose clock is ahead already has a value. */
+    public void extend(long ms) {
+        length += ms;
     }
 
     public void exclude(long ms) {

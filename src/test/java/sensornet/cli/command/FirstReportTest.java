@@ -105,7 +105,8 @@ class FirstReportTest {
     @Test
     void excursionStillOpenAtMonthEndGivesAnOutOfRangeVerdict() throws IOException, UsageException {
         fridge(i -> i < 18 * DAY ? "5" : "-3");
-        assertEquals(List.of("30 Jun from 12:00, for 12 h; -3 °C.", SINCE), verdict());
+        assertEquals(List.of("30 Jun from 12:00, for at least 12 h; the peak in this period was -3 °C."
+                + " This excursion was still going on at the period's end.", SINCE), verdict());
         assertThat(report("")).contains("class=\"verdict out\"");
     }
 

@@ -51,10 +51,14 @@ final class ServedRecord implements AutoCloseable {
     private final AtomicLong sequence = new AtomicLong();
 
     ServedRecord(Path dir) throws IOException {
+        this(dir, false);
+    }
+
+    ServedRecord(Path dir, boolean hasRetention) throws IOException {
         this.dir = Files.createDirectories(dir);
         front = new HttpFront(InetAddress.getLoopbackAddress(), 0, null, null, new Counters());
         new ExportRoutes("lab", dir, Histories.of(dir), logbook, catalog, sequence::get,
-                () -> new DiskSpace.Held(true, expired, sequence.get()), alarm -> false).serve(front);
+                () -> new DiskSpace.Held(true, expired, sequence.get()), hasRetention, alarm -> false).serve(front);
         front.serve("/healthz", exchange -> exchange.sendResponseHeaders(200, -1));
         front.start();
     }

@@ -191,7 +191,8 @@ class VerdictTest {
     @Test
     void longGapFromThePreviousMonthIsReportedAlthoughOnlyTenMinutesFallInThisMonth() throws IOException, UsageException {
         probe("f1", "lab1", i -> i >= DAY - 24 && i < DAY + 2 ? null : "-80");
-        assertEquals(List.of("f1 had no data on Sun 1 Jun from 00:00, for 10 min. There was no alarm."), verdict());
+        assertEquals(List.of("f1 had no data on Sun 1 Jun from 00:00, for 10 min. This gap began before the period. There was no alarm."),
+                verdict());
     }
 
     @Test
@@ -235,7 +236,8 @@ class VerdictTest {
     void sensorSilentForMonthsIsReportedAsNoDataIfItHasASilenceRule() throws IOException, UsageException {
         record.add("cellar", "2025-01-01T00:00:00Z", Duration.ofMinutes(5), DAY, i -> "12");
         record.change("2025-01-01T00:00:00Z", "anna", Edit.put("rule", "cellar silent", Map.of()));
-        assertEquals("cellar had no data on Sun 1 Jun from 00:00, for 30 days. There was no alarm.", verdict().get(0));
+        assertEquals("cellar had no data on Sun 1 Jun from 00:00, for 30 days. This gap began before the period, and was still going on"
+                + " at its end. There was no alarm.", verdict().get(0));
     }
 
     @Test
