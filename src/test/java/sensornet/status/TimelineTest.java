@@ -165,6 +165,14 @@ class TimelineTest {
     }
 
     @Test
+    void lastElectionOmitsAMissingQuorumThatMayHaveReturned() {
+        install(true, "b", "a");
+        fail("b", "killed");
+        install(false, "a");
+        assertEquals("a leads now.", story.lastElection().text());
+    }
+
+    @Test
     void leaderThatRejoinsAfterItsOwnHangGivesNoWaitingTime() {
         install(true, "b", "a");
         story.onPhase(Phase.JOINING, offerOf("a"));

@@ -8,6 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -23,6 +24,7 @@ import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
 import sensornet.client.PeerStatus;
 import sensornet.client.SensorStatus;
+import sensornet.findings.MemberFindings;
 import sensornet.internal.health.Finding;
 import sensornet.internal.health.FindingList;
 import sensornet.internal.quantity.TemperatureScale;
@@ -143,6 +145,21 @@ public final class StatusCommand implements Subcommand {
         }
     }
 
+    /** Returns the members' versions by id. A member that has not answered this command is known only through another one. */
+    private static Map<String, String> versions(PeerClient group, List<PeerStatus> peers) {
+        Map<String, String> versions = new TreeMap<>();
+        peers.forEach(peer -> versions.put(peer.peer().id(), peer.peer().version()));
+        if (peers.stream().allMatch(peer -> versions.keySet().containsAll(peer.view().ids()))) {
+            return versions;
+        }
+        try {
+            group.versions().forEach(versions::putIfAbsent);
+            return versions;
+        } catch (IOException e) {
+            return versions; // Advice must not change the exit code.
+        }
+    }
+
     static int show(List<HttpText.Said> all, HttpText asker, boolean hasKey, boolean json, PrintStream out, PrintStream err)
             throws IOException {
         List<String> toAsk = new ArrayList<>();
@@ -190,6 +207,7 @@ public final class StatusCommand implements Subcommand {
         }
         StatusHealth health = new StatusHealth(peers, alarms);
         FindingList findings = health.findings(askAll(asker, answers.stream().map(HttpText.Said::peer).toList(), FindingList.PATH, MOST_FINDINGS))
+                .plus(MemberFindings.ofVersions(versions(group, peers)))
                 .plus(failure == null ? List.of() : List.of(Finding.trouble("no_answer", "", "not every peer answers",
                         "see the log of each peer that does not answer")));
         out.print(json ? answers.stream().map(said -> said.text().strip()).collect(Collectors.joining(",", "{\"peers\":[", "]")) + board

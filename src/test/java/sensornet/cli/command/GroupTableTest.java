@@ -76,7 +76,13 @@ class GroupTableTest {
         PeerStatus olderRelease = withLastElection("d", 40, "'text':'joined'");
         assertTrue(shown(returned, voter, olderRelease).contains("last election: 2027-01-01T10:00:20Z  elected\n"));
         assertTrue(shown(returned).contains("last election: none seen\n"));
-        assertTrue(shown(returned, withLastElection("b", 10, "'text':'founded','election':false")).contains("  founded\n"));
+    }
+
+    @Test
+    void leaderThatStartedAloneIsNotCalledTheOnlyHost() {
+        PeerStatus founder = withLastElection("b", 10, "'text':'b leads, and is the only host.','election':false");
+        String text = shown(withLastElection("c", 30, "'text':'joined','election':false"), founder);
+        assertTrue(text.contains("last election: 2027-01-01T10:00:10Z  b became the leader.\n"), text);
     }
 
     @Test

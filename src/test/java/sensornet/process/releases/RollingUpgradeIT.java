@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -89,6 +90,18 @@ class RollingUpgradeIT {
         endAlarm();
         Jar.Ended verified = Jar.runProgram(old.program(), "verify", group.get(0).dataDir().toString());
         assertEquals(0, verified.code(), verified.out() + verified.err());
+    }
+
+    @Test
+    void statusAdvisesOfDifferentReleasesAndExitsWithZero() throws IOException {
+        group.addAll(List.of(start("p1", PeerProcess.Launch.PLAIN), start("p2", ReleaseBuild.LAST.launch())));
+        Peers.awaitOneGroup(group);
+        for (PeerProcess host : group) {
+            Await.until(host.id() + " names both releases, and nothing is wrong", () -> {
+                Jar.Ended status = peers.ask(host, "status");
+                return status.code() == 0 && status.out().matches("(?s).*advice: [^\n]*different releases \\(\\S+ on p2; \\S+ on p1\\).*");
+            });
+        }
     }
 
     private void endAlarm() throws IOException {
