@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.internal.health.Finding;
 import sensornet.internal.quantity.ColumnMeaning;
@@ -48,8 +49,9 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
         recorded.stream().filter(id -> !shownNames.contains(names.name(id)) && !names.isHidden(id) && !book.isDiscarded(id, names))
                 .forEach(id -> unmonitored.merge(names.name(id), id,
                         (a, b) -> names.ids(id).indexOf(a) > names.ids(id).indexOf(b) ? a : b));
-        return new AlarmBoard(rules(sensorCounts), alarms, snoozes(), quiet, new TreeSet<>(book.retired.keys()), troubles(self, channels),
-                List.copyOf(unmonitored.values()), withinLimits, shortest(this::silenceLimitMs), namesById, silence.unmonitoredByHost());
+        return new AlarmBoard(rules(sensorCounts), alarms, snoozes(alarms), quiet, new TreeSet<>(book.retired.keys()),
+                troubles(self, channels), List.copyOf(unmonitored.values()), withinLimits, shortest(this::silenceLimitMs), namesById,
+                silence.unmonitoredByHost());
     }
 
     Map<String, PresentState> states() {
@@ -133,8 +135,11 @@ record BoardBuilder(WatchList watched, Assessment result, AlarmBook book, Sensor
                 rule.value().subject().currentName(names))).toList();
     }
 
-    private List<AlarmBoard.Snooze> snoozes() {
-        return book.snoozes.all().stream().map(this::listed).filter(snooze -> snooze.until() > now.wall()).toList();
+    /** Returns the running snoozes. The snooze of a single alarm is omitted once that alarm has ended, since it covers no other. */
+    private List<AlarmBoard.Snooze> snoozes(List<AlarmBoard.Open> alarms) {
+        Set<String> open = alarms.stream().map(each -> each.alarm().id()).collect(Collectors.toSet());
+        return book.snoozes.all().stream().filter(snooze -> Alarm.of(snooze.event()).isEmpty() || open.contains(snooze.event().key()))
+                .map(this::listed).filter(snooze -> snooze.until() > now.wall()).toList();
     }
 
     private AlarmBoard.Snooze listed(LogbookEntry<Long> snooze) {

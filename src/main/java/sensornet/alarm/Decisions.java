@@ -116,6 +116,7 @@ final class Decisions {
         addNotice(announced, Notice.State.RAISED, 0, isLate, false, unansweredMs, details(announced, missing, ""));
         Map<String, String> fields = alarm.fields();
         fields.putAll(alarm.sentence().fields());
+        fields.put(NoticeDetails.ZONE, result.zone.getId());
         if (!missing.isEmpty()) {
             fields.putAll(Map.of(NoticeDetails.MISSING, missing, "alone", Boolean.toString(allClear.presence().isAlone())));
         }
@@ -131,6 +132,7 @@ final class Decisions {
                 details(alarm, more.getOrDefault(NoticeDetails.MISSING, ""), more.getOrDefault(NoticeDetails.OUTAGE, "")));
         Map<String, String> fields = alarm.fields();
         fields.putAll(more);
+        fields.put(NoticeDetails.ZONE, result.zone.getId());
         if (!isRecovery || mayRepeatId(alarm.source(), isLate)) {
             edits.add(book.usedIds.put(alarm.id(), Map.of()));
         }

@@ -2,6 +2,7 @@ package sensornet.http;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -70,7 +71,7 @@ final class AlarmJson {
         board.troubles().forEach(text -> json.beginObject().member("text", text).member("serious", true).endObject());
         channels.stream().filter(channel -> !channel.warning().isEmpty() && !ChannelFindings.isSpareModem(channel, channels))
                 .forEach(channel -> json.beginObject().member("text", channel.warning()).member("serious", channel.broken()).endObject());
-        return json.endArray().endObject().toString();
+        return json.endArray().member("time_zone", ZoneId.systemDefault().getId()).endObject().toString();
     }
 
     private static JsonWriter names(JsonWriter json, Map<String, String> byId) {
@@ -192,7 +193,7 @@ final class AlarmJson {
                     .member("worst", (end == null ? past.alarm() : end).evidence().worst())
                     .member("ending", end == null ? null : end.text()).member("recovered", past.hasRecovered())
                     .member("cut_off", !past.outage().isEmpty()).member("outage", outages.contains(past) ? past.outage() : null)
-                    .name("acknowledgements").beginArray();
+                    .member("time_zone", orNull(past.zone())).name("acknowledgements").beginArray();
             past.acknowledgements().forEach(ack -> acknowledgement(json, ack));
             json.endArray().endObject();
         }

@@ -74,16 +74,17 @@ class PastAlarmsTest {
     }
 
     private static PastAlarm with(PastAlarm known, Alarm alarm, LogbookEvent event) {
+        String zone = known.ending() == null ? event.field("zone") : known.zone();
         if (event.kind().equals(AlarmBook.RAISED)) {
             return known.raised() != 0 ? known : new PastAlarm(alarm, event.timeMs(), known.acknowledgements(), known.ending(), "",
-                    known.hasRecovered());
+                    known.hasRecovered(), zone);
         }
         if (event.kind().equals(AlarmBook.CLEARED)) {
             return known.ending() != null ? known : new PastAlarm(known.alarm(), known.raised(), known.acknowledgements(), alarm, "",
-                    event.field("recovered").equals("true"));
+                    event.field("recovered").equals("true"), zone);
         }
         List<AlarmBoard.Acknowledgement> acks = new ArrayList<>(known.acknowledgements());
         acks.add(new AlarmBoard.Acknowledgement(event.author(), event.timeMs(), event.field("comment")));
-        return new PastAlarm(known.alarm(), known.raised(), List.copyOf(acks), known.ending(), "", known.hasRecovered());
+        return new PastAlarm(known.alarm(), known.raised(), List.copyOf(acks), known.ending(), "", known.hasRecovered(), zone);
     }
 }

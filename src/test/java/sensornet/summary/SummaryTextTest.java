@@ -64,7 +64,7 @@ class SummaryTextTest {
     void networkOutageBetweenTwoHostsIsSummarizedInOneLine() {
         List<PastAlarm> ended = Stream.of("a", "b").map(host -> new Alarm(host, new Alarm.Source(Alarm.Kind.HOST, "", "", "", host, ""),
                 NOW - 3_600_000, 180_000, null, "Host " + host + " is back"))
-                .map(alarm -> new PastAlarm(alarm, NOW, List.of(), alarm, "a and b could not reach each other", false)).toList();
+                .map(alarm -> new PastAlarm(alarm, NOW, List.of(), alarm, "a and b could not reach each other", false, "")).toList();
         SummaryFacts facts = new SummaryFacts(NOW - DAY, NOW, List.of(), List.of(), ended, new FindingList(List.of()));
         String text = SummaryText.of("Day", facts, ZoneId.of("UTC"), TemperatureScale.C).text();
         assertTrue(text.matches("Day: 1 network outage.\n[^\n]*\\d: a and b could not reach each other"), text);
