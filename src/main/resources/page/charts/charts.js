@@ -210,9 +210,10 @@ export const resize = () => $('panels').clientWidth && panels.forEach(p => p.res
 
 // ---- buttons and keys
 
+/** Keeps the length of the range. A live range cannot move later, and stays live. */
 function move(part) {
-  const length = data.to - data.from;
-  zoom(data.from + part * length, Math.min(now(), data.to + part * length));
+  const wanted = part * (data.to - data.from), shift = Math.min(wanted, Math.max(0, now() - data.to));
+  if (state.to || shift < 0) zoom(data.from + shift, data.to + shift);
 }
 
 function wider() {
@@ -256,5 +257,5 @@ export function listen() {
       $('to').reportValidity();
     }
   });
-  $('to').addEventListener('input', () => $('to').setCustomValidity(''));
+  $('pick').addEventListener('input', () => $('to').setCustomValidity(''));
 }

@@ -21,7 +21,7 @@ const sensorField = first => field('Sensors', select('sensors', [['charted', nam
 
 function table({panels, data}) {
   const days = (data.to - data.from) / 86_400_000;
-  form({title: 'Download a table', about: `From ${moment(data.from, now())} to ${moment(data.to, now())}. Temperatures are in °${degrees()}.`, action: 'Download', isChange: false,
+  form({title: 'Download a table', about: `From ${moment(data.from, now())} to ${moment(data.to, data.from)}. Temperatures are in °${degrees()}.`, action: 'Download', isChange: false,
     fields: [sensorField('charted'),
       field('One row for each', select('every', INTERVALS, INTERVALS.find(([, , most]) => days <= most)[0]), 'For an interval, the row shows the mean, minimum and maximum.'),
       field('Mean', select('mean', [['mean', 'of the readings'], ['time-mean', 'weighted by time, as in the report']])),

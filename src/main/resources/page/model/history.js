@@ -6,6 +6,7 @@ import {RANGES} from '../common/state.js';
 import {converted} from '../common/units.js';
 
 const LEAST_PART_MS = 1000, HOUR_MS = 3_600_000, MOST_HOURS = 9600, MOST_LEFT_OUT = 20, LINES_AT_ONCE = 12;
+const NO_LINE = {at: [], mean: []};
 
 /** The times that are shown: they end now, unless somebody has chosen others. from is null if all times are shown. */
 export function shownTimes(state) {
@@ -21,26 +22,52 @@ export function shownTimes(state) {
  *   each of the times; wait says why some lines are missing
  */
 export async function lines(sensors, quantities, {from, to}, points, isByProbe = () => false) {
-  const question = {quantity: quantities, to: new Date(to).toISOString(), points, about: 1};
-  if (points === 1) {
-    question.from = new Date(from).toISOString();
-  } else if (from !== null) {
-    // Parts begin at multiples of their length: otherwise a reading would change its part, and a line its form, with each poll.
-    const part = Math.max(LEAST_PART_MS, Math.ceil((to - from) / points));
-    const first = Math.floor(from / part);
-    const end = Math.floor(to / part) + 1;
-    Object.assign(question, {from: new Date(first * part).toISOString(), to: new Date(end * part).toISOString(), points: end - first});
-  }
-  const answer = await askLines(question, sensors.filter(id => !isByProbe(id)), sensors.filter(isByProbe));
+  const askParts = parts => askLines({quantity: quantities, about: 1, ...parts}, sensors.filter(id => !isByProbe(id)), sensors.filter(isByProbe));
+  // Parts begin at multiples of their length: otherwise a reading would change its part, and a line its form, with each poll.
+  const answer = from === null || points === 1 ? await askParts(partsOf(from, to, points))
+    : await askWithin(askParts, {from, to}, 0, Math.max(LEAST_PART_MS, Math.ceil((to - from) / points)));
   const part = (answer.to - answer.from) / answer.points;
+  const isShown = note => Date.parse(note.from) < to && Date.parse(note.to) >= from;
   answer.sensors.forEach(({id, lines: own}) => Object.entries(own).forEach(([quantity, line]) => observe(id, quantity, line)));
   return {
     from: from ?? answer.from, to, wait: answer.sensors.find(sensor => sensor.wait)?.wait,
-    notes: answer.sensors.flatMap(({id, notes = []}) => notes.map(note => ({...note, id}))),
+    notes: answer.sensors.flatMap(({id, notes = []}) => notes.filter(isShown).map(note => ({...note, id}))),
     times: Array.from({length: answer.points}, (_, i) => Math.min(answer.from + (i + 0.5) * part, Math.max(to, answer.from + i * part))),
     lines: Object.fromEntries(answer.sensors.map(sensor => [sensor.id, Object.fromEntries(Object.entries(sensor.lines)
       .filter(([, line]) => line.at.length).map(([quantity, line]) => [quantity, spread(line, answer.points, quantity)]))])),
   };
+}
+
+/** Returns the parameters of /history for a period in equal parts. Without `from`, the period begins with the first reading. */
+const partsOf = (from, to, points) => ({...from !== null && {from: new Date(from).toISOString()}, to: new Date(to).toISOString(), points});
+
+/**
+ * Asks for a period in parts of a fixed length, counted from `origin`. The first and last part can reach beyond the period, so they are
+ * asked for again, without the readings outside it.
+ */
+async function askWithin(askParts, {from, to}, origin, part) {
+  const start = origin + Math.floor((from - origin) / part) * part, points = Math.ceil((to - start) / part);
+  const answer = await askParts(partsOf(start, start + points * part, points));
+  for (const place of new Set([0, points - 1])) {
+    const first = Math.max(from, start + place * part), end = Math.min(to, start + (place + 1) * part);
+    if (end - first === part) continue;
+    const edge = await askParts(partsOf(first, end, 1));
+    answer.sensors.forEach((sensor, i) => {
+      sensor.wait ||= edge.sensors[i].wait;
+      Object.entries(sensor.lines).forEach(([quantity, line]) => replacePart(line, place, edge.sensors[i].lines[quantity]));
+    });
+  }
+  return answer;
+}
+
+/** Replaces a line's first or last part with the only part of another line, which may be empty. */
+function replacePart(line, place, other = NO_LINE) {
+  const index = line.at.indexOf(place);
+  if (index < 0) return;
+  line.min ??= [...line.mean];
+  line.max ??= [...line.mean];
+  line.at.splice(index, 1, ...other.at.map(() => place));
+  for (const name of ['mean', 'min', 'max']) line[name].splice(index, 1, ...other[name] ?? other.mean);
 }
 
 /** Whole sensors and single probes take a question each, and both answers must have the same parts. */
@@ -82,34 +109,40 @@ export function midnight(time, days = 0) {
 }
 
 /**
- * How much a counter grew in each local day, or hour, that touches these times: a list of {from, to, amount}. What it gained while it was
+ * How much a counter grew during these times, in each local day or hour: a list of {from, to, amount}. What it gained while it was
  * silent counts where it speaks again, unless that stretch is left out.
  */
 export async function amounts(id, quantity, {from, to}, isDaily) {
-  const start = midnight(from, -1), end = midnight(to, 1); // the day before tells where the counter stood
-  const part = HOUR_MS * Math.ceil((end - start) / HOUR_MS / MOST_HOURS), points = Math.ceil((end - start) / part);
-  const answer = await ask('history', {sensor: id, quantity, from: new Date(start).toISOString(), to: new Date(start + points * part).toISOString(), points});
-  const line = answer.sensors[0]?.lines[quantity], bars = new Map();
-  const gains = new Map(line ? growth(line) : []);
-  for (const stretch of line ? leftOut(answer.sensors[0].notes).slice(-MOST_LEFT_OUT) : []) {
-    const [before, after] = [await nearest(id, quantity, stretch.from, start), await nearest(id, quantity, stretch.to, start + points * part)];
-    if (before === null || after === null) continue;
-    const {at, mean, min = mean, max = mean} = line, gained = growth({at: [0, 1], mean: [before, after]})[1][1];
-    const place = at.find((one, i) => start + (one + 1) * part > stretch.to && min[i] <= after && after <= max[i]); // where it speaks again
-    if (gains.has(place)) gains.set(place, Math.max(0, Number((gains.get(place) - gained).toFixed(6))));
+  const origin = midnight(from, -1), part = HOUR_MS * Math.ceil((to - origin) / HOUR_MS / MOST_HOURS);
+  const askParts = parts => ask('history', {sensor: id, quantity, ...parts});
+  async function lineOf(period) {
+    const answer = await askWithin(askParts, period, origin, part), [{lines: own, notes = []}] = answer.sensors;
+    const {at, mean, min = mean, max = mean} = own[quantity] ?? NO_LINE;
+    return {at: at.map(place => answer.from + place * part), mean, min, max, notes};
   }
-  for (const [place, grown] of gains) {
-    const time = start + place * part, first = isDaily ? midnight(time) : time;
+  const earlier = await lineOf({from: origin, to: from}), shown = await lineOf({from, to}); // the day before tells where the counter stood
+  const line = Object.fromEntries(Object.keys(shown).map(name => [name, [...earlier[name], ...shown[name]]]));
+  const gains = growth(line), bars = new Map();
+  for (const stretch of leftOut(line.notes).slice(-MOST_LEFT_OUT)) {
+    const before = await nearest(id, quantity, stretch.from, origin);
+    const after = stretch.to < to ? await nearest(id, quantity, stretch.to, to) : null;
+    if (before === null || after === null) continue;
+    const {min, max} = line, gained = growth({at: [0, 1], mean: [before, after]})[1][1];
+    const gain = gains.find(([time], i) => time + part > stretch.to && min[i] <= after && after <= max[i]); // where it speaks again
+    if (gain) gain[1] = Math.max(0, Number((gain[1] - gained).toFixed(6)));
+  }
+  for (const [time, grown] of gains.slice(earlier.at.length)) {
+    const first = isDaily ? midnight(time) : time;
     if (!bars.has(first)) bars.set(first, {from: first, to: isDaily ? midnight(time, 1) : time + part, amount: 0});
     bars.get(first).amount += grown;
   }
-  return [...bars.values()].filter(bar => bar.to > from && bar.from < to).map(bar => ({...bar, amount: Number(bar.amount.toPrecision(9))}));
+  return [...bars.values()].map(bar => ({...bar, amount: Number(bar.amount.toPrecision(9))}));
 }
 
 /** The stretches that notes leave out, in the order of time. Those that overlap are one. */
-function leftOut(notes = []) {
+function leftOut(notes) {
   const stretches = [];
-  for (const note of notes.filter(one => one.exclude)) {
+  for (const note of notes.filter(one => one.exclude).sort((a, b) => Date.parse(a.from) - Date.parse(b.from))) {
     const [from, to] = [note.from, note.to].map(Date.parse), last = stretches.at(-1);
     if (last && from <= last.to) last.to = Math.max(last.to, to);
     else stretches.push({from, to});
@@ -121,7 +154,7 @@ function leftOut(notes = []) {
 async function nearest(id, quantity, edge, limit) {
   const isBefore = limit < edge, [from, to] = isBefore ? [limit, edge] : [edge, limit];
   if (to - from < 1000) return null;
-  const answer = await ask('history', {sensor: id, quantity, from: new Date(from).toISOString(), to: new Date(to).toISOString(), points: 500});
+  const answer = await ask('history', {sensor: id, quantity, ...partsOf(from, to, 500)});
   const {at = [], mean, min = mean, max = mean} = answer.sensors[0]?.lines[quantity] ?? {};
   return !at.length ? null : isBefore ? max.at(-1) : min[0];
 }

@@ -13,6 +13,7 @@ export const MOST_SENSORS = 10_000;
 export const IDS_AT_ONCE = 24;
 const known = new Map(); // each id of a sensor -> its entry in /sensors
 const todays = new Map(); // "sensor quantity" -> {amount, total, day, at} of a counter
+let agedAt = 0; // when the ages in `known` were true
 
 export const sensorOf = id => known.get(id);
 export const nameOf = id => known.get(id)?.name || id;
@@ -31,6 +32,13 @@ export async function askSensors(parameters) {
   answer.sensors.forEach(takeWorseValues);
   learnQuantities(answer.about);
   return answer;
+}
+
+/** Adds the time since the host's last answer to the ages of all sensors and their probes. */
+export function advanceAges() {
+  const seconds = (Date.now() - agedAt) / 1000;
+  agedAt = Date.now();
+  new Set([...known.values()].flatMap(sensor => [sensor, ...sensor.probes])).forEach(one => { one.age_seconds += seconds; });
 }
 
 /** For a choice in a dialog: also those on other pages, or that a search has left out. Without an answer, those that are shown. */
@@ -56,6 +64,7 @@ export async function learn(sensors, others) {
   }
   sensors.forEach(sensor => compare(sensor, sensorOf(sensor.id)));
   known.clear();
+  agedAt = Date.now();
   [...sensors, ...more.filter(({ids}) => ids.some(id => absent.includes(id)))].forEach(sensor => sensor.ids.forEach(id => known.set(id, sensor)));
   learnProbes('sensors', [...sensors, ...more].flatMap(sensor => sensor.probes ?? []).map(({id, probe, host}) => ({id, serial: probe, host})));
 }
@@ -68,7 +77,7 @@ export async function countToday(ids) {
     const last = todays.get(id + ' ' + quantity), day = midnight(now());
     if (last?.day === day && (last.total === total || now() - last.at < TODAY_EVERY_MS)) continue;
     await attempt(async () => {
-      const [today] = await amounts(id, quantity, {from: day, to: now()}, true);
+      const [today] = await amounts(id, quantity, {from: day, to: midnight(day, 1)}, true);
       todays.set(id + ' ' + quantity, {amount: today?.amount, total, day, at: now()});
     });
   }
