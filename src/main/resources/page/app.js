@@ -26,7 +26,7 @@ import * as rules from './alarms/rules.js';
 import {ask, attempt, isLockedOut, Refusal} from './common/server.js';
 import * as sensor from './sensors/sensor.js';
 import * as settings from './common/settings.js';
-import {onChange} from './common/state.js';
+import {onChange, settle} from './common/state.js';
 import * as story from './logbook/story.js';
 import * as summary from './alarms/summary.js';
 import * as tiles from './sensors/tiles.js';
@@ -104,10 +104,20 @@ function soon() {
   wake();
 }
 
+/** Keeps the ages true while a round is late, whether its host is slow or does not answer. */
+function showElapsedTime() {
+  const elapsedMs = Math.abs(Date.now() - shownAt);
+  if (document.hidden || elapsedMs < 2 * EVERY_MS) return;
+  if (isWall && elapsedMs > STALE_MS) showOffline('');
+  overview.showAges();
+  rows.showAlarms();
+}
+
 onChange(soon);
+if (cameFrom) settle({}); // This removes the host's name from the address, which the next failover would pass on.
 if (!isWall || hasTwoTokens) identify();
 (isWall ? [await import('./sensors/wall.js')] : [views, menus, rows, overview, tiles, sensor, channels, charts, download, dialog, notes, past, rules, settings, summary, story, homescreen, addsensor]).forEach(module => module.listen());
-if (isWall) setInterval(() => !document.hidden && Math.abs(Date.now() - shownAt) > STALE_MS && showOffline(''), 1000);
+setInterval(showElapsedTime, 1000);
 document.addEventListener('visibilitychange', soon);
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { charts.redraw(); soon(); });
 new ResizeObserver(charts.resize).observe(document.getElementById('panels'));

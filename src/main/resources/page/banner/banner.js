@@ -4,10 +4,12 @@ import {isWall} from '../common/access.js';
 import {board} from '../model/board.js';
 import {$, button, make, refill, say} from '../common/dom.js';
 import {withProbeLabels} from '../common/probelabels.js';
+import {headline} from './headline.js';
 import {coverageText, health} from './health.js';
 import {link, showHosts} from '../hosts/hosts.js';
 import {canMove, keepTargets, others} from '../common/move.js';
 import {chooseField} from '../alarms/ruleform.js';
+import {showWarning} from '../common/responses.js';
 import {now} from '../common/server.js';
 import {titleOf} from '../common/settings.js';
 import {state as view} from '../common/state.js';
@@ -17,6 +19,8 @@ import {capital, clock, moment, zone} from '../common/units.js';
 const STEADY_MS = 30_000;
 const heard = new Map(); // id -> what that host said last, and when
 let shownAt = 0, shownRefusal = '';
+/** Says that the values are old, also where the banner has scrolled out of view. */
+let offlineWarning = null;
 
 /** A busy host answers late now and then. What it said before holds for a while, so that its sensors do not come and go. */
 export function steady(found) {
@@ -37,6 +41,7 @@ export function hostsOf(s, neighbours) {
 
 export function showGroup(s, hosts) {
   document.body.classList.remove('offline');
+  offlineWarning?.remove();
   document.title = (board.alarms.length ? 'Alarm – ' : '') + titleOf(s.peer.group);
   say($('group'), titleOf(s.peer.group));
   say($('peer'), s.peer.id);
@@ -112,9 +117,11 @@ export function showOffline(refusal) {
   document.body.classList.add('offline');
   document.title = 'No answer – ' + $('group').textContent;
   say($('coverage'), '');
-  const id = $('peer').textContent;
+  const id = $('peer').textContent, alarm = isWall ? null : headline();
+  if (id && !isWall) offlineWarning = showWarning(`The values are out of date, because ${id} does not answer.`);
   showHealth({level: 'bad', key: `${id || 'This host'} does not answer.`,
     head: id ? `No current values: ${id} has not answered since ${isWall ? moment(shownAt, 0) : clock(shownAt)}.` : 'No values: this host does not answer.',
+    subjects: alarm?.counts ? alarm.key : alarm?.head,
     text: (isWall || !id ? '' : 'The values shown are out of date. ') + (refusal ? `The host says: ${refusal}` : canMove() ? 'The dashboard switches to another host as soon as one answers.'
       : 'Is the host switched on? The dashboard reconnects automatically.'), notes: []});
   refill($('notes'), 'offline', () => others().length ? [make('li', {}, 'The other hosts have the same readings: ',

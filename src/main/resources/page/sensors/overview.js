@@ -12,7 +12,7 @@ import {columnInAlarm, columnLimitsOf} from '../model/monitored.js';
 import {polled} from '../common/poll.js';
 import {setKnownLimits, livingProbes} from '../model/probes.js';
 import {showSensor} from './sensor.js';
-import {allSensors, askSensors, canonical, countToday, IDS_AT_ONCE, isSending, learn, sensorOf} from '../model/sensors.js';
+import {advanceAges, allSensors, askSensors, canonical, countToday, IDS_AT_ONCE, isSending, learn, sensorOf} from '../model/sensors.js';
 import {attempt, now} from '../common/server.js';
 import {snoozeOf} from '../model/snoozes.js';
 import {change, charted, hasTiles, MOST_CHARTED, onChange, RANGES, settle, state} from '../common/state.js';
@@ -35,6 +35,8 @@ export const recordBegin = () => historyStart;
 let shown = [];
 /** Renders the open sensor from the last poll's data, so that a tap takes effect immediately. */
 let showOpenSensor = () => {};
+/** Renders the last poll's sensors again, with the ages that their values have by now. */
+export let showAges = () => {};
 
 /**
  * @param {Host[]} hosts the hosts, which list their mock sensors and their sensors without a value
@@ -60,13 +62,12 @@ export async function refresh(hosts, shared = [], isCopying = false) {
   }
   await countToday([...new Set([...sensors.map(sensor => sensor.id), ...charted()])]);
   const glanceOf = glanceFactory(new Set(quiet), isCopying);
-  shown = (isWall && !state.match ? allSensors() : sensors).map(glanceOf);
   const allValueless = hosts.flatMap(host => (host.silent_sensors ?? []).map(sensor => ({...sensor, host: host.id})));
   setValueless(allValueless);
   const valueless = state.page ? [] : allValueless.filter(sensor => sensor.id.toLowerCase().includes(state.match.toLowerCase()));
   const mock = new Set(hosts.flatMap(host => host.mock_sensors ?? []));
   // The module is imported on demand, so that phones do not download it.
-  if (isWall) return (await import('./wall.js')).showWall(shown, valueless, mock, matching);
+  if (isWall) return (await import('./wall.js')).showWall((state.match ? sensors : allSensors()).map(glanceOf), valueless, mock, matching);
 
   if (state.sensor) await refreshProbeCard();
   showOpenSensor = () => {
@@ -76,13 +77,18 @@ export async function refresh(hosts, shared = [], isCopying = false) {
     if (open) showSensor(glanceOf(open), open.ids.some(id => mock.has(id)) ? 'mock readings' : '', receiversOf(open, shared).text);
     else showSensor(undefined, notFoundNote, '');
   };
-  showOpenSensor();
-  shown.sort((a, b) => Number(isInAlarm(b)) - Number(isInAlarm(a)));
-  const groups = isByName ? byPlace(shown, state.favourites) : [{title: '', members: shown}];
+  showAges = () => {
+    advanceAges();
+    showOpenSensor();
+    const latest = sensors.map(({id}) => sensorOf(id)).filter(sensor => sensor); // An unfinished poll may have replaced them.
+    shown = latest.map(glanceOf).sort((a, b) => Number(isInAlarm(b)) - Number(isInAlarm(a)));
+    const groups = isByName ? byPlace(shown, state.favourites) : [{title: '', members: shown}];
+    showTiles(state.isList ? [] : groups, valueless, mock, shared);
+    showList(state.isList && shown.length ? groups : [], mock);
+  };
   showFinder(matching);
   showEmptyView(matching + valueless.length === 0, isCopying);
-  showTiles(state.isList ? [] : groups, valueless, mock, shared);
-  showList(state.isList && shown.length ? groups : [], mock);
+  showAges();
 }
 
 /** Refreshes the sparklines or today's extremes. History queries can be slow, so current values and alarms do not wait for this. */
