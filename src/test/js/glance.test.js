@@ -70,7 +70,7 @@ test('a battery alarm names the battery, and leaves the temperature large', () =
 test('the tightest limits are shown', () => {
   const limits = [LIMIT, {...LIMIT, low: null, high: 6}, {...LIMIT, high: 5, during: 'Sat UTC'}];
   assert.equal(seen({}, {limits}).limits, '2 to 6\u00a0°C');
-  assert.equal(seen({further: {door_open: 0}}, {limits: [{quantity: 'door_open', low: null, high: 0}]}).limits, 'closed');
+  assert.equal(seen({further: {door_open: 0}}, {limits: [{quantity: 'door_open', low: null, high: 0}]}).limits, 'should be closed');
 });
 
 test('only what the peer calls a temperature becomes °F', context => {
@@ -102,4 +102,11 @@ test('limits that all have a schedule show their hours, and a time zone that dif
   const day = {...LIMIT, during: '08:00-17:00 UTC'}, weekend = {...LIMIT, low: null, during: 'Sat,Sun Asia/Tokyo'};
   assert.equal(seen({}, {limits: [day, {...day, high: 6}, weekend]}).limits,
     '2 to 6\u00a0°C (08:00-17:00) and ≤ 8\u00a0°C (Sat,Sun Asia/Tokyo)');
+});
+
+test('the limit of an on/off quantity cannot be mistaken for its value', () => {
+  learnQuantities({wet: {label: 'Wet', kind: 'state', states: ['Dry', 'Wet']}});
+  const limits = ['wet', 'door_open'].map(quantity => ({quantity, low: null, high: 0, during: null}));
+  const floor = seen({temperature_c: null, further: {wet: 1, door_open: 1}}, {limits});
+  assert.deepEqual([floor.limits, floor.allLimits], ['should be dry', ['Should be dry', 'Door should be closed']]);
 });

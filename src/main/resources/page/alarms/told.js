@@ -17,6 +17,13 @@ function sentence({state, at}, now, channels) {
   return `${who} will be notified at ${moment(time, now)}${UNLESS}.`;
 }
 
+/** @type {(alarm: Alarm, now: number) => string} Returns '' unless a snooze or flapping holds back the alarm's first message. */
+export function heldText({told, snoozed, held_until: until}, now) {
+  if (told.length || !until) return '';
+  const reason = snoozed ? 'when the snooze ends' : 'because the previous alarm was only minutes ago';
+  return `Nobody has been notified yet. Notifications start at ${moment(Date.parse(until), now)}, ${reason}.`;
+}
+
 /** @type {(all: Told[], now: number) => string} Describes an alarm's notifications. Channels with the same status text share a sentence. */
 export function toldText(all, now) {
   const templateOf = (/** @type {Told} */ delivery) => sentence(delivery, now, ['']);

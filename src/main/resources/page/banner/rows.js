@@ -4,7 +4,7 @@ import {acknowledge, acknowledgeAll, snooze} from '../alarms/alarms.js';
 import {endButton} from '../alarms/defrost.js';
 import {instructionText} from '../alarms/instruction.js';
 import {at, sentenceOf} from '../alarms/sentence.js';
-import {toldText} from '../alarms/told.js';
+import {heldText, toldText} from '../alarms/told.js';
 import {$, button, isPhone, make, refill, say} from '../common/dom.js';
 import {restoreFocus} from '../common/focus.js';
 import {withProbeLabels} from '../common/probelabels.js';
@@ -110,7 +110,7 @@ export function showAlarms() {
     say(row.querySelector('.what'), isOneOfMany ? withProbeLabels(sentenceOf(alarm)) : '');
     say(row.querySelector('.instruction'), instructionText(alarm));
     say(row.querySelector('.handling'), handlingText(alarm) || (isOneOfMany ? '' : 'Nobody has acknowledged it yet.'));
-    say(row.querySelector('.who'), toldText(alarm.told, now()));
+    say(row.querySelector('.who'), heldText(alarm, now()) || toldText(alarm.told, now()));
     if (isFolded) fillColumns(row, alarm);
   });
   fitRows();

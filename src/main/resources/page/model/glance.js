@@ -2,7 +2,7 @@
 
 import {names as listText} from '../common/dom.js';
 import {isHousekeeping, wordsOf} from './kinds.js';
-import {amount, converted, described, isDerived, isTemperature, length, rawValuesOf, zoneId} from '../common/units.js';
+import {amount, capital, converted, described, isDerived, isTemperature, length, rawValuesOf, zoneId} from '../common/units.js';
 
 export const WRONG_CLOCK_S = 60;
 export const NO_PLACE = 'No place yet';
@@ -37,15 +37,17 @@ export function glance(sensor, watch, now) {
   /** @type {Map<string, number>} */
   const values = new Map(rawValuesOf(sensor).map(([name, value]) => [name, value]));
   const quantity = mainQuantity(sensor, values, watch), limited = [...new Set(watch.limits.map(limit => limit.quantity))];
+  const wordsFor = (/** @type {string} */ name) => wordsOf(sensor.id, name, values.get(name));
   const limitsOf = (/** @type {string} */ name) => limited.includes(name)
-    ? limitsText(watch.limits.filter(limit => limit.quantity === name), wordsOf(sensor.id, name, values.get(name))) : '';
+    ? (wordsFor(name) ? 'should be ' : '') + limitsText(watch.limits.filter(limit => limit.quantity === name), wordsFor(name)) : '';
+  const labelOf = (/** @type {string} */ name) => wordsFor(name) ? subjectOf(name, wordsFor(name)) : described(name).label;
   const isOld = sensor.state === 'silent' || sensor.state !== 'ok' && watch.isQuiet, age = ageOf(sensor, watch, isOld);
   const [level, status] = shownState(sensor, values, quantity, watch, now);
   const bounds = watch.limits.filter(limit => limit.quantity === quantity).flatMap(limit => [limit.low, limit.high])
     .filter(bound => bound !== null).map(bound => converted(quantity, bound));
   return {sensor, quantity, level, status, age, isOld, isUnwatched: watch.isUnwatched, battery: batteryOf(values),
     bounds: [...new Set(bounds)],
-    limits: limitsOf(quantity), allLimits: limited.map(name => `${described(name).label} ${limitsOf(name)}`)};
+    limits: limitsOf(quantity), allLimits: limited.map(name => capital(`${labelOf(name)} ${limitsOf(name)}`.trim()))};
 }
 
 /**
@@ -96,6 +98,12 @@ function shownState({state}, values, quantity, {alarms, limits, isSnoozed, isInM
 /** @type {(quantity: string) => string} Returns a quantity's label without "OK" or "low": "Battery" for "Battery OK". */
 const topicOf = quantity => described(quantity).label.replace(/ (ok|low)$/i, '');
 
+/** @type {(quantity: string, words: string[]) => string} Returns a state's label without its words: "door" for "Door open". */
+function subjectOf(quantity, words) {
+  const own = words.map(word => word.toLowerCase());
+  return topicOf(quantity).toLowerCase().split(' ').filter(word => !own.includes(word)).join(' ');
+}
+
 /**
  * Describes an on/off value together with its subject, such as "door open". `words` holds the words for 0 and 1.
  *
@@ -103,9 +111,7 @@ const topicOf = quantity => described(quantity).label.replace(/ (ok|low)$/i, '')
  */
 export function stateText(quantity, words, value) {
   if (LOW_BATTERY.has(quantity)) return LOW_BATTERY.get(quantity) === value ? 'battery low' : 'battery OK';
-  const [topic, ...own] = [topicOf(quantity), ...words].map(text => text.toLowerCase());
-  const rest = topic.split(' ').filter(word => !own.includes(word));
-  return [...rest, own[value]].join(' ').replace(/\bok$/, 'OK');
+  return `${subjectOf(quantity, words)} ${words[value].toLowerCase()}`.trim().replace(/\bok$/, 'OK');
 }
 
 /**

@@ -106,7 +106,7 @@ function update(t, glance, isMock) {
   t.menu.setAttribute('aria-label', 'Actions for ' + shownName(sensor.id));
   say(t.big, shown?.text ?? 'no value');
   say(t.unit, t.kind === 'number' ? named(t.main) : t.kind === 'today' ? about.unit : '');
-  say(t.more, [...t.kind === 'today' ? [`${about.label} today`, `counter\u00a0${amount(main[1], t.main)}`] : t.kind === 'word' && /^O(n|ff)$/.test(shown.text) && about.label !== 'On' ? [about.label] : [],
+  say(t.more, [...t.kind === 'today' ? [`${about.label} today`, `counter\u00a0${amount(main[1], t.main)}`] : t.kind === 'word' && /^O(n|ff)$/.test(shown.text) && about.label !== 'On' ? [small(sensor.id, ...main)] : [],
     ...values.filter(pair => pair !== main && !repeatsWarning(pair)).map(pair => small(sensor.id, ...pair))].join(' · '));
   t.more.title = t.more.textContent;
   say(t.age, glance.age + (isMock ? ' · mock' : ''));
@@ -115,7 +115,7 @@ function update(t, glance, isMock) {
   showSnooze(t.snooze, sensor);
   say(t.probes, probesText(sensor));
   t.probes.classList.toggle('last', hasFailedProbe(sensor));
-  say(t.limits, glance.limits && (t.kind === 'word' ? 'Should be ' : 'Limit ') + glance.limits);
+  say(t.limits, glance.limits && (t.kind === 'word' ? capital(glance.limits) : 'Limit ' + glance.limits));
   t.suggest.hidden = !glance.isUnwatched;
   t.box.classList.toggle('quiet', glance.isOld);
   t.box.classList.toggle('alarm', isInAlarm(glance));
