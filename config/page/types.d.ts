@@ -89,6 +89,7 @@ interface Board {
   within_limits: number;
   silence_limits: Record<string, number>;
   names: Record<string, string>;
+  time_zone: string;
 }
 
 /** An entry of /alarms/history. */
@@ -108,6 +109,7 @@ interface PastAlarm {
   recovered: boolean;
   cut_off: boolean;
   outage: string | null;
+  time_zone: string | null;
   acknowledgements: {by: string, at: string, comment: string}[];
 }
 
@@ -128,6 +130,8 @@ interface Rule {
   rule: string;
   text: string;
   editable: string;
+  /** The unit of temperatures in which the dashboard asked for `editable`. */
+  unit: string;
   limit_text: string;
   kind: 'limit' | 'unchanged' | 'silent' | 'missing';
   name?: string;
@@ -158,7 +162,7 @@ interface LogbookEvent {
   key: string;
   author: string;
   fields: {summary: string, outage?: string, text?: string, state?: string, to?: string, sensor?: string, bearer?: string, alarm?: string,
-    by?: string};
+    by?: string, zone?: string};
 }
 
 /** This peer, or an entry of /neighbours. */

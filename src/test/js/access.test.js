@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {recall, unlock} from '../../main/resources/page/common/access.js';
+import {recall, remember, stopChanges, unlock} from '../../main/resources/page/common/access.js';
 
 test('a pasted link may have punctuation around it', () => {
   const link = 'http://localhost/?token=12ab#change=34cd';
@@ -9,4 +9,14 @@ test('a pasted link may have punctuation around it', () => {
     assert.deepEqual([unlock(text), recall('change')], [true, '34cd'], text);
   }
   assert.equal(unlock('<http://localhost/?token=12ab>'), false);
+});
+
+test('the typed name is forgotten when a device is handed over, but not when the same link is opened again', () => {
+  function nameAfter(step) {
+    unlock('annas-token');
+    remember('author', 'Anna');
+    step();
+    return recall('author');
+  }
+  assert.deepEqual([stopChanges, () => unlock('bens-token'), () => unlock('annas-token')].map(nameAfter), ['', '', 'Anna']);
 });

@@ -1,7 +1,7 @@
 import './browser.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {textsOf} from '../../main/resources/page/alarms/past.js';
+import {past, refreshPast, textsOf} from '../../main/resources/page/alarms/past.js';
 import {settle} from '../../main/resources/page/common/state.js';
 import {learnQuantities} from '../../main/resources/page/common/units.js';
 
@@ -39,4 +39,13 @@ test('an ordinary recovery is not repeated as a sentence', () => {
 
 test('an alarm that the columns do not describe keeps its sentence', () => {
   assert.equal(textsOf({...THAW, recovered: true, kind: 'disk', sensor: undefined, host: 'lab2'}).ending, 'It is back');
+});
+
+test('the sentence of a past alarm names the time zone of the host that wrote it', async ({mock}) => {
+  const alarms = [{...THAW, ending: 'It was warm from 18:00 to 18:45', time_zone: 'Asia/Tokyo'},
+    {...THAW, outage: 'They were apart from 09:00 to 09:45', time_zone: 'Etc/UTC'}];
+  mock.method(globalThis, 'fetch', async () => Response.json({alarms, names: {}}));
+  await refreshPast();
+  assert.deepEqual(past.map(alarm => textsOf(alarm).ending),
+    ['It was warm from 18:00 to 18:45 Asia/Tokyo', 'They were apart from 09:00 to 09:45']);
 });

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {learnProbes} from '../../main/resources/page/common/probelabels.js';
 import {filtered, merged} from '../../main/resources/page/logbook/story.js';
+import {board} from '../../main/resources/page/model/board.js';
 
 test('hosts and changes are one story, in which a change of several events stands once', () => {
   const news = ['09:00', '09:00', '11:00'].map(time => ({time: `2026-03-01T${time}Z`, fields: {summary: 'placed'}}));
@@ -49,7 +50,8 @@ test('a name that begins another does not get its events', () => {
 
 test('times are written as elsewhere on the page, but not in what a person typed', () => {
   const text = 'see 2026-01-01T00:00Z', summary = `note on A from 2025-12-24T18:00:00.853Z to 1 Mar 2026 08:30 UTC: ${text}`;
-  assert.equal(merged([], [logged('note', 'n', summary, {text})])[0].text, `Note on A from 24 Dec 2025, 18:00 to 08:30: ${text}`);
+  assert.equal(merged([], [logged('note', 'n', summary, {text})])[0].text,
+    `Note on A from 24 Dec 2025, 18:00 to 1 Mar 2026, 08:30: ${text}`);
 });
 
 test('a probe is shown by its label, but not in what a person typed', () => {
@@ -72,4 +74,17 @@ test('a test message is one short line', () => {
 test('a daily check shows its author only if that is another name', () => {
   const authorOf = author => merged([], [{...logged('check', 'daily', 'Checked by Anna', {by: 'Anna'}), author}])[0].by;
   assert.deepEqual(['Anna', 'Ben'].map(authorOf), ['', 'Ben']);
+});
+
+test('an alarm’s sentence names its time zone if the viewer’s clock differs', () => {
+  board.time_zone = 'Asia/Tokyo';
+  const textOf = (kind, summary, fields) => merged([], [logged(kind, 'a', summary, fields)])[0].text;
+  const thaw = 'A is warm since 28 Feb 23:50, rising';
+  assert.equal(textOf('alarm.raised', thaw, {zone: 'Europe/Berlin'}), 'A is warm since 28 Feb 23:50 Europe/Berlin, rising');
+  assert.equal(textOf('alarm.raised', thaw), 'A is warm since 28 Feb 23:50 Asia/Tokyo, rising', 'an older release stores no zone');
+  assert.equal(textOf('alarm.raised', thaw, {zone: 'GMT+02:00'}), 'A is warm since 28 Feb 23:50 GMT+02:00, rising');
+  assert.equal(textOf('alarm.raised', thaw, {zone: 'Europe/London'}), thaw, 'London has the time of UTC in winter');
+  assert.equal(textOf('alarm.cleared', 'back', {outage: 'apart from 03:00 to 04:00'}), 'apart from 03:00 to 04:00 Asia/Tokyo');
+  assert.equal(textOf('alarm.ack', 'warm since 03:00 (open since 02:00)'), 'warm since 03:00 Asia/Tokyo (open since 02:00)');
+  assert.equal(textOf('alarm.snooze', 'Snoozed A (open since 02:00)'), 'Snoozed A (open since 02:00)');
 });

@@ -1,8 +1,9 @@
 // The dialogs that acknowledge or snooze alarms.
 
 import {mayChange} from '../common/access.js';
-import {board} from '../model/board.js';
-import {commit, done, field, form, menu, select} from '../common/dialog.js';
+import {board, withHostZone} from '../model/board.js';
+import {done, field, form, menu, select} from '../common/dialog.js';
+import {commitSnooze} from './defrost.js';
 import {make, names} from '../common/dom.js';
 import {rememberFocus} from '../common/focus.js';
 import {seenValue, sentenceOf, subjectOf} from './sentence.js';
@@ -31,7 +32,7 @@ function acknowledgeForm(alarms, options) {
 export function acknowledge(alarm) {
   const value = seenValue(alarm);
   acknowledgeForm([alarm], {title: 'Acknowledge', about: alarm.ending ?? sentenceOf(alarm) + ' Acknowledging stops the reminders. You still get the all-clear.', action: 'Acknowledge',
-    send: ({comment}) => commit('alarms/ack', {sensor: alarm.alarm, comment, value})});
+    send: async ({comment}) => done(withHostZone((await tell('alarms/ack', {sensor: alarm.alarm, comment, value})).text))});
 }
 
 /** One by one, since a pattern would also cover an alarm that comes while the dialog is open. */
@@ -50,5 +51,5 @@ export function acknowledgeAll() {
 export function snooze(target, name, about = 'This sensor sends no alarms during the snooze.') {
   form({title: 'Snooze ' + name, about: about + ' You are notified if there is still a problem when the snooze ends.', action: 'Snooze',
     fields: [field('Duration', select('length', SNOOZES, '2h'))],
-    send: ({length}) => commit('alarms/snooze', {...target, for: length}, ['alarms/snooze', {...target, for: '0'}])});
+    send: ({length}) => commitSnooze('alarms/snooze', {...target, for: length}, ['alarms/snooze', {...target, for: '0'}])});
 }

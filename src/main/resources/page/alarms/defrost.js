@@ -1,12 +1,12 @@
 // The "Start maintenance" dialog, and the snooze texts for tiles and the banner. A maintenance window is a snooze that can end early.
 
 import {board, maintenanceWindows} from '../model/board.js';
-import {act, cautions, commit, field, form, learnMore, select} from '../common/dialog.js';
+import {act, cautions, commit, done, field, form, learnMore, perform, select} from '../common/dialog.js';
 import {button, make, names, refill} from '../common/dom.js';
 import {sideOf} from '../model/glance.js';
 import {limitsOf} from '../model/probes.js';
-import {canonical, everySensor} from '../model/sensors.js';
-import {now} from '../common/server.js';
+import {canonical, everySensor, nameOf} from '../model/sensors.js';
+import {now, tell} from '../common/server.js';
 import {snoozeOf, untilText} from '../model/snoozes.js';
 import {rawValuesOf} from '../common/units.js';
 
@@ -43,6 +43,25 @@ export function snoozeFindings() {
 
 /** @type {(sensor: string, name: string) => [string, object, null, string]} Returns the arguments of `commit` that end a maintenance. */
 const endRequest = (sensor, name) => ['alarms/snooze', {sensor, for: '0'}, null, `Ended maintenance for ${name}.`];
+
+/** @param {Snooze} earlier a snooze or maintenance window, which gets its former end again */
+async function restore(earlier) {
+  const {sensor, name, until, comment, sensor_only: isSensorOnly, until_recovered: isMaintenance} = earlier;
+  const request = {sensor, comment, for: Math.max(0, Math.round((Date.parse(until) - now()) / 1000)) + 's'};
+  if (isMaintenance) await tell('alarms/defrost', request);
+  else await tell('alarms/snooze', {...request, sensor_only: isSensorOnly});
+  done(`${name} is ${isMaintenance ? 'in maintenance' : 'snoozed'} ${untilText(earlier, now())}, as before.`);
+}
+
+/**
+ * Like `commit`, for a new snooze or maintenance window. It replaces an earlier one of the same sensor, which Undo then restores.
+ *
+ * @type {(path: string, body: {sensor: string, for: string, comment?: string}, end: unknown[], summary?: string) => Promise<void>}
+ */
+export function commitSnooze(path, body, end, summary) {
+  const earlier = board.snoozes.find(({sensor}) => nameOf(sensor) === nameOf(body.sensor));
+  return commit(path, body, earlier ? () => perform('Undo', () => restore(earlier)) : end, summary);
+}
 
 /** @type {(sensor: Sensor | undefined) => string} Returns why the maintenance should not end yet, or '' if it can end. */
 export function endWarning(sensor) {
@@ -84,7 +103,7 @@ export function defrost({name, id}) {
   const maxDuration = select('length', [['', 'Choose …'], ...DURATIONS], '');
   maxDuration.required = true;
   /** @param {{comment: string, length: string}} values */
-  const send = ({comment, length}) => commit('alarms/defrost', {sensor: id, for: length, comment},
+  const send = ({comment, length}) => commitSnooze('alarms/defrost', {sensor: id, for: length, comment},
     endRequest(name, name), `Started maintenance for ${name}, for at most ${maxDuration.selectedOptions[0].text}.`);
   form({title: 'Start maintenance: ' + name, action: 'Start', needsName: true, send,
     about: 'This sensor sends no alarms during a defrost or service.',

@@ -12,7 +12,7 @@ import {isPair} from '../model/probes.js';
 import {canonical, sensorOf} from '../model/sensors.js';
 import {ask, attempt, changesSent, now} from '../common/server.js';
 import {go} from '../common/state.js';
-import {amount, capital, converted, described, length, moment} from '../common/units.js';
+import {amount, capital, converted, described, length, moment, withZone} from '../common/units.js';
 
 const MAX_ALARMS = 200, REFRESH_MS = 300_000;
 const FIRST_ROWS = 10, MORE_ROWS = 30;
@@ -27,6 +27,12 @@ let sensorNames = new Map();
 /** @type {PastAlarm[]} The newest alarms, including the open ones. */
 export let past = [];
 
+/** @type {(alarm: PastAlarm) => PastAlarm} The stored sentences have the time zone of the host that wrote them. */
+function withZones(alarm) {
+  const named = (/** @type {string} */ text) => text && withZone(text, alarm.time_zone ?? board.time_zone, Date.parse(alarm.since));
+  return {...alarm, ending: named(alarm.ending), outage: named(alarm.outage)};
+}
+
 /** Fetches the history when alarms have changed, and otherwise seldom, because the peer has to read a file. */
 export async function refreshPast() {
   const key = board.alarms.map(alarm => alarm.alarm + alarm.state).join() + changesSent();
@@ -34,7 +40,7 @@ export async function refreshPast() {
   await attempt(async () => {
     /** @type {{alarms: PastAlarm[], names: Record<string, string>}} */
     const {alarms, names} = await ask('alarms/history', {limit: MAX_ALARMS});
-    past = alarms.sort((a, b) => Date.parse(b.since) - Date.parse(a.since));
+    past = alarms.map(withZones).sort((a, b) => Date.parse(b.since) - Date.parse(a.since));
     sensorNames = new Map(Object.entries(names));
     [fetchedFor, fetchedAt] = [key, now()];
   });

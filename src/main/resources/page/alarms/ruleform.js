@@ -32,6 +32,7 @@ const SCOPE = 'scope';
 /** The value of a quantity option such as "Temperatures", which stands for several fields. The user must then choose one field. */
 const SEVERAL = '*';
 const NO_LIMIT = 'Enter a limit under “Below” or “Above”.', NO_FIELD = 'Choose the value to monitor.';
+const TEXT_APPLIES = 'The rule that you typed below applies, and not these fields. Change it there, or clear it to use the fields.';
 const SPLIT_NOTE = 'If you tighten the limit of only one sensor, a rule is added for it. If you widen its limit, lengthen its delay or '
   + 'change its quantity, the shared rule is split into one rule per existing sensor.';
 /** The labels for 0 and 1 of the generic states, which a rule such as "Mains off" uses without naming a column. */
@@ -56,6 +57,12 @@ export function textOf({sensor, quantity, isNamed, condition, low, high, delay})
   const test = condition === 'limits' ? limitText(low && low + suffix, high && high + suffix) : condition;
   const named = condition === 'silent' || quantity === TEMPERATURE && !isNamed ? '' : quantity;
   return test && [quoted(sensor), named, test, Number(delay) && 'for ' + durationOf(Number(delay))].filter(word => word).join(' ');
+}
+
+/** @type {(generated: string, typed: string) => string | null} Returns the words after the fields' text, or null if that has changed. */
+function additionTo(generated, typed) {
+  if (!typed.trim()) return '';
+  return generated && (typed + ' ').startsWith(generated + ' ') ? typed.slice(generated.length) : null;
 }
 
 /**
@@ -219,9 +226,19 @@ function ruleFields(all, initial, edited, scope) {
   /** @type {(sensor: string, quantity: string) => void} */
   const warn = (sensor, quantity) =>
     say(caution, (scope && sensor !== edited.name ? cautionForOne : cautionFor)(known, edited, {sensor, quantity}));
+  const folded = make('details', {}, make('summary', {}, 'Edit as text (patterns, schedules, recipients)'));
+  const conflict = make('p', {class: 'caution', role: 'status'});
+  /** The text that the fields last gave, and what the user has typed after it; null if the user has changed that text itself. */
+  let generated = '', addition = /** @type {string | null} */ ('');
   /** @param {Choices} chosen */
   function applyChoices(chosen) {
-    text.value = textOf(chosen);
+    if (addition === null) {
+      say(conflict, TEXT_APPLIES);
+      folded.open = true;
+      return;
+    }
+    generated = textOf(chosen);
+    text.value = generated && generated + addition;
     say(testResult, '');
     warn(chosen.sensor, chosen.condition === 'limits' ? chosen.quantity : '');
   }
@@ -230,9 +247,11 @@ function ruleFields(all, initial, edited, scope) {
     warn(scope?.value ?? edited.name, edited.quantity);
     scope?.addEventListener('change', () => warn(scope.value, edited.quantity));
   }
-  text.value = edited?.editable ?? text.value;
+  text.value = generated = edited?.editable ?? text.value;
   const answers = () => [...text.form.querySelectorAll('[name=field]')];
   text.addEventListener('input', () => {
+    addition = additionTo(generated, text.value);
+    say(conflict, '');
     say(testResult, '');
     answers().forEach(answer => { answer.required = false; }); // A typed rule already specifies what it monitors.
   });
@@ -244,9 +263,8 @@ function ruleFields(all, initial, edited, scope) {
     else if (text.value) tryRule(text.value, testResult);
     else say(testResult, missing());
   }
-  const folded = make('details', {}, make('summary', {}, 'Edit as text (patterns, schedules, recipients)'));
   if (initial) folded.append(asText);
-  return [scope?.length > 1 ? field('Sensors to change', scope) : null, caution, ...choices, initial ? folded : asText,
+  return [scope?.length > 1 ? field('Sensors to change', scope) : null, caution, ...choices, conflict, initial ? folded : asText,
     button('Test against the last 30 days', runTest, {class: 'link'}), testResult];
 }
 
@@ -305,8 +323,8 @@ export async function chooseField(id) {
 }
 
 /** @param {Rule} rule */
-function removeRule({rule, editable, text}) {
-  const undo = ['alarms/add', {rule: editable, unit: 'C'}];
+function removeRule({rule, editable, text, unit}) {
+  const undo = ['alarms/add', {rule: editable, unit}];
   const about = `You will no longer get this alarm: “${text}”`;
   form({title: 'Remove this rule?', about, action: 'Remove', send: () => commit('alarms/remove', {rule}, undo)});
 }

@@ -41,8 +41,8 @@ function ruleRow(rule) {
     make('td', {}, delay), make('td', {}, button('Edit', () => editRule(rule), {'aria-label': 'Edit the rule ' + rule.rule})));
 }
 
-function useSuggestion(sensor, suggestion) {
-  if (!alternativesOf(sensor).length) return act('Set the limit', 'alarms/add', {rule: suggestion.rule, unit: 'C'});
+function useSuggestion(sensor, suggestion, unit) {
+  if (!alternativesOf(sensor).length) return act('Set the limit', 'alarms/add', {rule: suggestion.rule, unit});
   const origin = sensor.temperature_c === null ? 'all temperatures that this sensor reports' : fieldLabel(sensor, TEMPERATURE);
   return addRule(sensor.id, suggestion, `This limit is based on the history of ${origin}. `
     + 'Review the limit if you monitor a different value.');
@@ -50,15 +50,15 @@ function useSuggestion(sensor, suggestion) {
 
 /** Offers limits that fit the sensor's history. If there are none, it opens the empty form, or with `explainsNone` says why. */
 export const suggestRule = (id, explainsNone = false) => inform('Set a limit for ' + nameOf(id), async () => {
-  const heading = $('h-dialog');
-  const {suggestions} = await ask('alarms/suggest', {sensor: id, unit: degrees()});
+  const heading = $('h-dialog'), unit = degrees();
+  const {suggestions} = await ask('alarms/suggest', {sensor: id, unit});
   if (!explainsNone && !suggestions.some(one => one.rule)) {
     if (heading.closest('dialog[open]')) await addRule(id); // The user may have closed the dialog meanwhile.
     return [];
   }
   const hasLimit = sensorOf(id) && limitsOf(sensorOf(id)).length > 0;
   return [make('p', {class: 'caution'}, hasLimit ? 'This sensor already has a limit, which still raises alarms if you add another.' : ''), make('ul', {class: 'list'}, ...suggestions.map(({rule, rule_text: words, text}, i) => rule
-    ? entry(words, text, button('Use this', () => useSuggestion(sensorOf(id), suggestions[i]), {class: 'main'})) : entry(text))),
+    ? entry(words, text, button('Use this', () => useSuggestion(sensorOf(id), suggestions[i], unit), {class: 'main'})) : entry(text))),
   button('Enter my own limit', () => addRule(id))];
 });
 

@@ -3,7 +3,7 @@
 import {probeLabel} from '../common/probelabels.js';
 import {now} from '../common/server.js';
 import {amount, converted, described, isTemperature, moment} from '../common/units.js';
-import {board} from '../model/board.js';
+import {board, withHostZone} from '../model/board.js';
 import {sideOf, stateText} from '../model/glance.js';
 import {wordsOf} from '../model/kinds.js';
 import {limitOf, valueIn} from '../model/monitored.js';
@@ -149,5 +149,5 @@ export function sentenceOf(alarm) {
   if (isSilence(alarm)) return silenceSentence(alarm);
   if (alarm.kind === 'unchanged' && isTemperature(alarm.quantity) && alarm.value !== null) return unchangedSentence(alarm);
   const excursion = excursionOf(alarm);
-  return excursion ? excursionSentence(alarm, excursion) : placed(alarm.text, alarm).replace(/\.?$/, '.');
+  return excursion ? excursionSentence(alarm, excursion) : placed(withHostZone(alarm.text), alarm).replace(/\.?$/, '.');
 }

@@ -2,7 +2,7 @@
 
 import {isWall} from '../common/access.js';
 import {hostOf, silenceAdvice} from './advice.js';
-import {board, maintenanceWindows} from '../model/board.js';
+import {board, maintenanceWindows, withHostZone} from '../model/board.js';
 import {maintenanceLines, snoozeFindings} from '../alarms/defrost.js';
 import {names} from '../common/dom.js';
 import {explainsAnAlarm, learnFindings, learnStatus} from './explanations.js';
@@ -23,7 +23,8 @@ const WRONG_CLOCK_S = 60;
 let findings = [];
 
 /** Maintenance has lines of its own, and snoozes are worded in the viewer's time zone. */
-const forBanner = all => [...all.filter(one => !one.maintenance && one.kind !== 'snoozed'), ...snoozeFindings()];
+const forBanner = all => [...all.filter(one => !one.maintenance && one.kind !== 'snoozed')
+  .map(one => ({...one, text: withHostZone(one.text)})), ...snoozeFindings()];
 
 export const hasWeakBattery = ({name}) => findings.some(one => one.kind === 'battery_weak' && one.subject === name);
 

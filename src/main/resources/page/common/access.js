@@ -53,9 +53,12 @@ export function setHolder(name) {
   refused = false;
 }
 
-/** An empty token ends the write access. */
+/** An empty token ends the write access. Another token may belong to another person, so the typed name is forgotten. */
 export function takeToken(token, holder = '') {
-  if (token !== recall('change')) remember('holder', holder);
+  if (token !== recall('change')) {
+    remember('holder', holder);
+    remember('author', '');
+  }
   remember('change', token);
   refused = false;
 }

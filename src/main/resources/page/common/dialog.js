@@ -80,8 +80,8 @@ function tokenBox() {
 export function form({title, about = /** @type {string | Element} */ (''), fields = [], action, send, isChange = true, needsName = false, isSigned = false}) {
   const isLocked = () => isChange && !mayChange();
   const locked = tokenBox(), problem = make('p', {class: 'problem', role: 'alert'}), submit = make('button', {class: 'main'}, action);
-  const author = make('input', {name: 'author', maxlength: 60, autocomplete: 'name', required: needsName,
-    value: recall('author') || (isSigned ? linkName() : '')});
+  const knownName = recall('author') || (isSigned ? linkName() : ''); // A read-only browser may be about to get somebody else's link.
+  const author = make('input', {name: 'author', maxlength: 60, autocomplete: 'name', required: needsName, value: mayChange() ? knownName : ''});
   const authorField = field(needsName ? 'Your name' : 'Your name, for the logbook (optional)', author);
   const box = make('form', {}, about ? make('p', {class: 'about'}, typeof about === 'string' ? withProbeLabels(about) : about) : null, locked, ...fields,
     isChange ? authorField : null, problem, make('p', {class: 'buttons'}, button('Cancel', close), submit));
@@ -97,6 +97,11 @@ export function form({title, about = /** @type {string | Element} */ (''), field
   }
   box.addEventListener('submit', async event => {
     event.preventDefault();
+    const blank = [...box.querySelectorAll('input:required')].find(input => input.value && !input.value.trim());
+    if (blank) {
+      blank.value = ''; // The browser accepts spaces in a required field.
+      return blank.reportValidity();
+    }
     const values = Object.fromEntries(new FormData(box));
     for (const {input, number, problem: reason} of numbersIn(box)) {
       if (reason) {
@@ -154,8 +159,8 @@ export async function perform(title, send) {
   refresh();
 }
 
-/** Shows a response. `undo` has the path and body of the opposite change. */
-export const done = (text, undo) => showResponse(text, undo && (() => act('Undo', ...undo)));
+/** Shows a response. `undo` has the path and body of the opposite change, or is a function that makes that change. */
+export const done = (text, undo) => showResponse(text, Array.isArray(undo) ? () => act('Undo', ...undo) : undo);
 
 export function showAccess() {
   const granted = linkName() ? `Write access as ${linkName()}.` : 'Write access.';

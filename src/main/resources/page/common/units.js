@@ -79,6 +79,24 @@ export function moment(at, now, seconds) {
   return (sameDay(at, now) ? '' : day(at, now) + ', ') + (seconds ? HMS : HM).format(at);
 }
 
+/** Matches the first time or period in a host's sentence, such as "since 03:12" or "from 7 Jan 23:50 to 00:20". */
+const HOST_TIMES = /\b(since|from) (\d+ \w{3} (\d{4} )?)?\d\d:\d\d( to (\d+ \w{3} (\d{4} )?)?\d\d:\d\d)?/;
+const clocks = new Map(); // time zone -> its format of a time of day
+
+function isViewersZone(timeZone, at) {
+  try {
+    if (!clocks.has(timeZone)) clocks.set(timeZone, times({hour: '2-digit', minute: '2-digit', timeZone}));
+    return clocks.get(timeZone).format(at) === HM.format(at);
+  } catch {
+    return false; // The browser does not know every zone that Java knows.
+  }
+}
+
+/** Adds a host's time zone to the times in its sentence, if the clocks there differed from the viewer's at that moment. */
+export function withZone(text, timeZone, at) {
+  return text.replace(HOST_TIMES, found => !timeZone || isViewersZone(timeZone, at) ? found : `${found} ${timeZone.replace('Etc/UTC', 'UTC')}`);
+}
+
 /** The labels of a time axis whose ticks are so many seconds apart. The first one of a day is the day. */
 export function ticks(times, step) {
   return times.map((at, i) => {

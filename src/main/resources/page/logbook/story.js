@@ -1,6 +1,7 @@
 // The Logbook view: the logbook's alarms and changes, merged with the host events that this host observed.
 
 import {$, make, names, refill} from '../common/dom.js';
+import {board} from '../model/board.js';
 import {midnight} from '../model/history.js';
 import {polled} from '../common/poll.js';
 import {locate, probeLabel, withProbeLabels} from '../common/probelabels.js';
@@ -8,7 +9,7 @@ import {askSensors} from '../model/sensors.js';
 import {attempt, now} from '../common/server.js';
 import {go, refresh, state} from '../common/state.js';
 import {eventsOf, topicOf} from '../model/topics.js';
-import {capital, day, moment} from '../common/units.js';
+import {capital, day, moment, withZone} from '../common/units.js';
 
 /** @typedef {{at: string, kind: string, text: string, by?: string, topic?: string}} Happening */
 
@@ -17,6 +18,8 @@ const SAME_CHANGE_MS = 1000, EVERY_MS = 60_000, RECENT_EVENTS = 200, MAX_SENSORS
 const UTC_TIME = /\d\d? [A-Z][a-z]{2} \d{4} \d\d:\d\d(:\d\d)? UTC|\d{4}-\d\d-\d\dT\d\d:\d\d(:[\d.]+)?Z/g;
 /** The kinds of event whose key is a probe's id. */
 const PROBE_KINDS = ['name', 'calibration'];
+/** The kinds of event that quote an alarm, whose times are in the time zone of the host that wrote the event. */
+const ALARM_KINDS = ['alarm.raised', 'alarm.cleared', 'alarm.ack'];
 /** Matches the author that the peer stores, with the browser's address, if the user has given no name. */
 const UNNAMED_AUTHOR = /^page at (\S+)$/;
 /** @type {Record<string, string>} Icon names, looked up by an event's kind and then by its topic. */
@@ -39,12 +42,17 @@ const withLeadingLabel = (text, id) =>
  *
  * @param {LogbookEvent} event
  */
-function sentenceOf({time, kind, key, fields: {summary, outage, state: messageState, to, text = ''}}) {
-  if (outage) return withProbeLabels(outage);
+function sentenceOf({time, kind, key, fields: {summary, outage, state: messageState, to, text = '', zone = board.time_zone}}) {
+  if (outage || ALARM_KINDS.includes(kind)) return withZone(withProbeLabels(outage || summary), zone, Date.parse(time));
   if (kind === 'message' && messageState === 'test') return 'Test message' + (to ? ' to ' + names(to.split(',')) : '');
   const typed = summary.endsWith(text) ? text : '', generated = summary.slice(0, summary.length - typed.length);
   const labelled = withProbeLabels(PROBE_KINDS.includes(kind) ? withLeadingLabel(generated, key) : generated);
-  return labelled.replace(UTC_TIME, utc => moment(Date.parse(utc), Date.parse(time))).replace(/^note /, capital) + typed;
+  let previous = Date.parse(time); // A time without a day is read as being on the day of the time before it.
+  return labelled.replace(UTC_TIME, utc => {
+    const shown = moment(Date.parse(utc), previous);
+    previous = Date.parse(utc);
+    return shown;
+  }).replace(/^note /, capital) + typed;
 }
 
 /** @type {(event: LogbookEvent) => string} The text of a daily check already names who made it. */

@@ -1,7 +1,7 @@
 // The rules, open alarms, snoozes and channels, as /alarms last listed them.
 
-import {ask, Refusal} from '../common/server.js';
-import {degrees} from '../common/units.js';
+import {ask, now, Refusal} from '../common/server.js';
+import {degrees, withZone} from '../common/units.js';
 import {canonical} from './sensors.js';
 
 const MAX_SILENT = 10_000;
@@ -12,12 +12,17 @@ const MAX_SILENT = 10_000;
  * @type {Board}
  */
 export let board = {rules: [], alarms: [], snoozes: [], quiet: [], quiet_count: 0, retired: [], channels: [], unwatched: [], coverage: '',
-  problem: '', within_limits: 0, silence_limits: {}, names: {}, unmonitored: {}};
+  problem: '', within_limits: 0, silence_limits: {}, names: {}, unmonitored: {}, time_zone: ''};
+
+/** @type {(text: string) => string} Names the time zone in a sentence that this host has just written, unless it is the viewer's. */
+export const withHostZone = text => withZone(text, board.time_zone, now());
 
 /** Throws the refusal if the host's alarm engine does not respond, because the host's current values then stop updating too. */
 export async function refreshBoard() {
   try {
-    board = await ask('alarms', {unit: degrees(), quiet: MAX_SILENT});
+    const unit = degrees();
+    board = await ask('alarms', {unit, quiet: MAX_SILENT});
+    board.rules.forEach(rule => { rule.unit = unit; });
     board.alarms = board.alarms.filter(alarm => !alarm.maintenance);
     board.problem = '';
   } catch (error) {
