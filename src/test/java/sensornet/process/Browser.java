@@ -213,6 +213,11 @@ public final class Browser implements AutoCloseable, WebSocket.Listener {
                 + ",\"deviceScaleFactor\":1,\"mobile\":" + mobile + "}");
     }
 
+    /** @param id such as Asia/Tokyo. Call it before opening a page. */
+    public void timeZone(String id) {
+        send("Emulation.setTimezoneOverride", new JsonWriter().beginObject().member("timezoneId", id).endObject().toString());
+    }
+
     public void dark(boolean dark) {
         send("Emulation.setEmulatedMedia", "{\"features\":[{\"name\":\"prefers-color-scheme\",\"value\":\""
                 + (dark ? "dark" : "light") + "\"}]}");
