@@ -86,10 +86,11 @@ class PageIT {
             assertEquals(zoomed, browser.evaluate("location.hash + document.getElementById('times').textContent"));
             browser.evaluate("document.querySelector('[data-range=\"15min\"]').click()");
             browser.await("the last minutes", "location.hash.startsWith('#range=15min&sensors') && document.getElementById('reset').hidden");
-            browser.evaluate("draws.clear(); window.asked = performance.getEntriesByType('resource').filter(e => e.name.includes('history?')).length");
+            String charts = "performance.getEntriesByType('resource').filter(e => /history[?].*points=\\d\\d/.test(e.name)).length";
+            browser.evaluate("draws.clear(); window.asked = " + charts);
             awaitPolls(browser, 2);
-            assertEquals(true, browser.evaluate("draws.size > 0 && Math.max(...draws.values()) <= 1 +"
-                    + " performance.getEntriesByType('resource').filter(e => e.name.includes('history?')).length - asked"));
+            browser.await("the live chart is drawn again", "draws.size > 0");
+            assertEquals(true, browser.evaluate("Math.max(...draws.values()) <= 1 + " + charts + " - asked"));
 
             leader.kill9();
             PeerProcess next = Peers.awaitOneGroup(two);
