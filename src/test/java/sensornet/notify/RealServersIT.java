@@ -293,6 +293,17 @@ class RealServersIT {
         }
     }
 
+    @Test
+    void mailGreetsWithAnAddressLiteralUnlessTheUrlHasAName() throws IOException {
+        String smtp = freeAddress();
+        String api = mailpit(smtp);
+        for (String helo : List.of("", "lab1.example.org", "[IPv6:2001:db8::1]")) {
+            String url = "mailto://" + smtp + "?from=lab@example.org" + (helo.isEmpty() ? "" : "&helo=" + helo);
+            assertEquals(SendResult.SENT, sender(url).send(List.of(raised("f" + helo.length())), ""));
+            assertThat(get(api, "/api/v1/message/latest/raw")).contains("Received: from " + (helo.isEmpty() ? "[127.0.0.1]" : helo) + " (");
+        }
+    }
+
     /** This spelling of the loopback address counts as another machine. */
     private static String asRemote(String address) {
         return address.replace("127.0.0.1", "[::ffff:127.0.0.1]");

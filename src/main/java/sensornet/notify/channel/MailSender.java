@@ -40,7 +40,7 @@ final class MailSender extends ReadableSender {
     static List<Sender> of(ChannelUrl url, Map<List<?>, MailLogin> logins) {
         MailAccount account = new MailAccount(url);
         MailLogin login = logins.computeIfAbsent(List.of(account.host, account.port, account.security, account.login, account.password,
-                account.from), same -> new MailLogin());
+                account.from, account.helo), same -> new MailLogin());
         List<String> receivers = new ArrayList<>(url.targets());
         if (receivers.isEmpty()) {
             ChannelUrl.require(!account.anonymous, "has no recipient: add ?to=ADDRESS");

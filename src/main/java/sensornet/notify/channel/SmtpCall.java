@@ -14,11 +14,13 @@ import jakarta.mail.internet.MimeUtility;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -45,6 +47,7 @@ final class SmtpCall {
     /** This reply code does not count as a deferral, because a smaller email may fit. */
     private static final int OUT_OF_STORAGE = 452;
     private static final int TLS_NOT_AVAILABLE = 454;
+    private static final String REPLY_CODE = "(?m)^\\d{3}[ -]";
 
     private final MailAccount account;
     private final SummaryHooks.Attachment file;
@@ -92,13 +95,14 @@ final class SmtpCall {
                 began + CONNECT_MS * 1_000_000L);
                 Fuse fuse = Fuse.lit(socket, began + limitMs * 1_000_000L)) {
             Session session = Session.getInstance(properties(socket));
-            SMTPTransport transport = new SMTPTransport(session, null);
+            Transport transport = new Transport(session);
             try {
                 boolean login = !account.password.isEmpty();
                 transport.connect(account.host, account.port, login ? account.login : null, login ? account.password : null);
                 dialogue.run(session, transport);
             } catch (MessagingException e) {
-                return fuse.isBurnt() ? SendResult.failed(SendProblem.TIMEOUT) : resultOf(e, transport.getLastReturnCode(), to);
+                return fuse.isBurnt() ? SendResult.failed(SendProblem.TIMEOUT)
+                        : transport.refusal.orElseGet(() -> resultOf(e, transport.getLastReturnCode(), to));
             }
             quit(transport);
             return SendResult.SENT;
@@ -126,9 +130,14 @@ final class SmtpCall {
         properties.setProperty("mail.smtp.starttls.enable", Boolean.toString(account.security == Security.STARTTLS));
         properties.setProperty("mail.smtp.starttls.required", Boolean.toString(account.security == Security.STARTTLS));
         // These two properties stop the library from looking up this host's name, which is slow without DNS.
-        properties.setProperty("mail.smtp.localhost", "sensornet.localdomain");
+        properties.setProperty("mail.smtp.localhost", account.helo.isEmpty() ? addressLiteral(socket.getLocalAddress()) : account.helo);
         properties.setProperty("mail.from", account.from);
         return properties;
+    }
+
+    /** Returns the address in the form of RFC 5321, which has no place for the scope of an IPv6 address. */
+    private static String addressLiteral(InetAddress address) {
+        return "[" + (address instanceof Inet6Address ? "IPv6:" : "") + address.getHostAddress().replaceFirst("%.*", "") + "]";
     }
 
     private MimeMessage mail(Session session, String to, String id, String subject, String text) throws MessagingException, IOException {
@@ -209,8 +218,44 @@ final class SmtpCall {
         String plain = "\0" + account.login + "\0" + account.password;
         Stream<String> sent = Stream.of(account.login + plain, plain, account.password, account.login)
                 .map(secret -> Base64.getEncoder().withoutPadding().encodeToString(secret.getBytes(UTF_8)));
-        return Problems.quote(String.valueOf(failure.getMessage()).replaceAll("(?m)^\\d{3}[ -]", ""),
+        return Problems.quote(String.valueOf(failure.getMessage()).replaceAll(REPLY_CODE, ""),
                 Stream.concat(sent, Stream.of(account.password)).toArray(String[]::new));
+    }
+
+    /** Remembers a refusal of the connection or the greeting. The library forgets the reply, or goes on after it. */
+    private final class Transport extends SMTPTransport {
+        private static final String CONNECTION = "connection";
+
+        private Optional<SendResult> refusal = Optional.empty();
+        /** What the next reply accepts or refuses, or "" if it is a later step. */
+        private String step = CONNECTION;
+
+        Transport(Session session) {
+            super(session, null);
+        }
+
+        @Override
+        protected void sendCommand(String command) throws MessagingException {
+            step = command.matches("(EHLO|HELO) .*") ? "greeting " + getLocalHost() : "";
+            super.sendCommand(command);
+        }
+
+        @Override
+        protected int readServerResponse() throws MessagingException {
+            int code = super.readServerResponse();
+            if (code > 0 && !step.isEmpty()) {
+                refusal = code < 400 ? Optional.empty() : Optional.of(describe(code));
+            }
+            step = "";
+            return code;
+        }
+
+        private SendResult describe(int code) {
+            String problem = "SMTP " + code + ", the server refuses the " + step + ": "
+                    + Problems.quote(getLastServerResponse().replaceAll(REPLY_CODE, ""), account.password)
+                    + (step.equals(CONNECTION) ? "" : "; set helo= in the URL to a name that the server accepts");
+            return code >= 500 ? SendResult.refused(problem) : SendResult.failed(SendProblem.of(Reason.DEFERRED, problem));
+        }
     }
 
     /** A socket that limits the bytes received, because the mail library would read lines of any length. */
