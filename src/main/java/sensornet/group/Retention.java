@@ -27,8 +27,6 @@ public final class Retention implements ViewListener {
     private static final int BATCH = 10;
     /** A record up to this size need not wait for that if it has grown by as much: old rows that were imported go at once. */
     private static final long SMALL = 10_000;
-    /** So much may be dropped in a day, however large a part of the record it is. */
-    private static final long SMALL_A_DAY = 100_000;
     /** After so many heartbeats of a view, all members have answered one. */
     private static final int SETTLED = 3;
     private static final long NEVER = Long.MAX_VALUE;
@@ -48,13 +46,14 @@ public final class Retention implements ViewListener {
     private boolean othersHoldMore;
     /** The last committed entry when readings last expired, as far as this process knows. */
     private long expiredAt;
+    /** The highest expiry point that a leader has announced. */
+    private long announced;
+    /** Every member's store keeps this, so neither a restart nor a new leader begins a new day. */
+    private long expiredBeforeToday;
 
     /** Leader: what the members have said in this view. */
     private final Map<Identity, Long> said = new HashMap<>();
     private long agreed;
-    private long dayEnds = Long.MIN_VALUE;
-    private long leftToday;
-    private boolean newDay;
     /** Leader: since when readings are too old for all, and wait for their batch. */
     private long overdueSince = NEVER;
     /** Leader: half of the members called so much too old at that time, and not all do yet. */
@@ -81,7 +80,7 @@ public final class Retention implements ViewListener {
     void onTick() {
         if (keepForMs > 0 && !asked && group.now() >= askAt && !group.journal().cutting()) {
             asked = true;
-            group.journal().store(new StoreOp.Age(keepForMs, othersHoldMore));
+            group.journal().store(new StoreOp.Age(keepForMs, othersHoldMore, announced));
         }
     }
 
@@ -92,7 +91,12 @@ public final class Retention implements ViewListener {
         tooOld = Math.min(upTo, group.journal().last());
     }
 
+    public void onExpiryDay(long expiredBefore) {
+        expiredBeforeToday = expiredBefore;
+    }
+
     void onCut() {
+        announced = Math.min(announced, group.journal().last());
         tooOld = Math.min(tooOld, group.journal().last());
         expiredAt = Math.min(expiredAt, group.journal().last());
     }
@@ -147,19 +151,15 @@ public final class Retention implements ViewListener {
         } // else this peer has dropped more while it was alone, perhaps by a wrong clock
         long left = Math.max(agreed, trimmed);
         long held = group.journal().committed() - left;
-        if (group.now() >= dayEnds) {
-            dayEnds = group.now() + DAY_MS;
-            leftToday = Math.max(SMALL_A_DAY, (long) (held * Math.max(0.1, 2.0 * DAY_MS / keepForMs)));
-            newDay = true;
-        }
-        long to = Math.min(all, left + leftToday);
+        long heldToday = group.journal().committed() - expiredBeforeToday;
+        long allowance = Math.max(StoreOp.Age.SMALL_A_DAY, (long) (heldToday * Math.max(0.1, 2.0 * DAY_MS / keepForMs)));
+        boolean newDay = left <= expiredBeforeToday;
+        long to = Math.min(all, expiredBeforeToday + allowance);
         overdueSince = all > left ? Math.min(overdueSince, group.now()) : NEVER;
         boolean due = to - left >= held / BATCH || (to < all ? newDay : group.now() - overdueSince >= keepForMs / (BATCH - 1))
                 || held <= SMALL && group.journal().committed() - expiredAt >= held / BATCH;
         if (to > left && due) {
             agreed = to;
-            leftToday -= to - left;
-            newDay = false;
             overdueSince = NEVER;
             expiredAt = group.journal().committed();
         } else if (all < trimmed && all > agreed && all - agreed >= (group.journal().committed() - agreed) / BATCH) {
@@ -177,6 +177,7 @@ public final class Retention implements ViewListener {
     /** Drops the entries up to {@code upTo}, which all members have called too old. */
     public void follow(long upTo) {
         OwnJournal journal = group.journal();
+        announced = Math.max(announced, Math.min(upTo, journal.committed()));
         aheadSince = upTo < journal.trimmed() ? Math.min(aheadSince, group.now()) : NEVER;
         setOthersHoldMore(aheadSince != NEVER && group.now() - aheadSince >= SETTLED * group.settings().options().heartbeatIntervalMs());
         boolean busy = trimming && resets == journal.resets();

@@ -35,8 +35,23 @@ class RetentionTest {
         assertEquals(100_000, agreed(B, C));
         leader.install(A, A, C);
         assertEquals(100_000, agreed(C));
-        leader.pass(DAY_MS);
+        retention.onExpiryDay(100_000);
         assertEquals(200_000, agreed(C));
+    }
+
+    @Test
+    void newProcessAgreesOnlyOnWhatIsLeftOfTheDaysAllowance() {
+        leader.install(A, A);
+        fill();
+        leader.group().journal().onTrimmed(100_000);
+        assertEquals(100_000, agreed(ALL));
+    }
+
+    @Test
+    void storeIsToldWhatTheGroupHasAgreedOnEvenIfThisPeerCannotDropIt() {
+        leader.install(A, A, B);
+        fill();
+        assertEquals(new StoreOp.Age(30 * DAY_MS, false, 5_000), askedAfterHeartbeat(5_000));
     }
 
     @Test
@@ -92,6 +107,7 @@ class RetentionTest {
         assertEquals(51_000, agreed(51_000));
         assertEquals(51_000, agreed(52_000));
         leader.pass(DAY_MS);
+        retention.onExpiryDay(51_000);
         assertEquals(51_000, agreed(140_000));
         assertEquals(145_900, agreed(145_900));
     }
@@ -122,9 +138,9 @@ class RetentionTest {
         leader.install(A, A, B);
         fill();
         retention.onTrimmed(5_000);
-        assertEquals(new StoreOp.Age(30 * DAY_MS, false), askedAfterHeartbeat(0), "a new view has agreed on nothing yet");
-        assertEquals(new StoreOp.Age(30 * DAY_MS, true), askedAfterHeartbeat(0));
-        assertEquals(new StoreOp.Age(30 * DAY_MS, false), askedAfterHeartbeat(5_000));
+        assertEquals(new StoreOp.Age(30 * DAY_MS, false, 0), askedAfterHeartbeat(0), "a new view has agreed on nothing yet");
+        assertEquals(new StoreOp.Age(30 * DAY_MS, true, 0), askedAfterHeartbeat(0));
+        assertEquals(new StoreOp.Age(30 * DAY_MS, false, 5_000), askedAfterHeartbeat(5_000));
     }
 
     private StoreOp askedAfterHeartbeat(long agreed) {

@@ -13,6 +13,7 @@ public class RecordedEvents implements StoreEvents {
     final List<String> failures = new ArrayList<>();
     public final List<Long> aged = new ArrayList<>();
     public final List<Long> trimmed = new ArrayList<>();
+    public long expiredBeforeToday;
     Base base;
     volatile long stored;
 
@@ -34,6 +35,11 @@ public class RecordedEvents implements StoreEvents {
     @Override
     public void onAged(long upTo) {
         aged.add(upTo);
+    }
+
+    @Override
+    public void onExpiryDay(long expiredBefore) {
+        expiredBeforeToday = expiredBefore;
     }
 
     @Override

@@ -32,10 +32,15 @@ record ClockFile(long trusted, long candidate, long doubtedMs, List<Arrival> arr
 
     /** Returns the saved state, or empty if the file is missing or damaged. */
     static Optional<ClockFile> read(Disk disk) throws IOException {
-        if (!disk.exists(NAME)) {
+        return numbers(disk, NAME).flatMap(ClockFile::of);
+    }
+
+    /** Reads a file that has one line of numbers with a checksum. Returns empty if it is missing or damaged. */
+    static Optional<long[]> numbers(Disk disk, String name) throws IOException {
+        if (!disk.exists(name)) {
             return Optional.empty();
         }
-        try (DiskFile file = disk.open(NAME).salvaged()) {
+        try (DiskFile file = disk.open(name).salvaged()) {
             LineScanner line = new LineScanner(file, 0);
             if (!line.next() || line.to - line.from <= JournalLine.CHECKSUM) {
                 return Optional.empty();
@@ -48,13 +53,15 @@ record ClockFile(long trusted, long candidate, long doubtedMs, List<Arrival> arr
         }
     }
 
-    private static Optional<ClockFile> parse(String text) {
-        long[] numbers;
+    private static Optional<long[]> parse(String text) {
         try {
-            numbers = Arrays.stream(text.split(" ")).mapToLong(Long::parseLong).toArray();
+            return Optional.of(Arrays.stream(text.split(" ")).mapToLong(Long::parseLong).toArray());
         } catch (NumberFormatException e) {
             return Optional.empty();
         }
+    }
+
+    private static Optional<ClockFile> of(long[] numbers) {
         if (numbers.length < FIXED || (numbers.length - FIXED) % PER_ARRIVAL != 0) {
             return Optional.empty();
         }
@@ -65,12 +72,16 @@ record ClockFile(long trusted, long candidate, long doubtedMs, List<Arrival> arr
         return Optional.of(new ClockFile(numbers[0], numbers[1], numbers[2], arrivals));
     }
 
-    /** Replaces the file atomically, and syncs it to disk. */
     void write(Disk disk) throws IOException {
         StringBuilder text = new StringBuilder(trusted + " " + candidate + " " + doubtedMs);
         arrivals.forEach(each -> text.append(' ').append(each.time()).append(' ').append(each.seq()).append(' ').append(each.hash()));
-        byte[] bytes = text.toString().getBytes(StandardCharsets.US_ASCII);
-        try (SideFile file = new SideFile(disk, NAME)) {
+        write(disk, NAME, text.toString());
+    }
+
+    /** Replaces such a file atomically, and syncs it to disk. */
+    static void write(Disk disk, String name, String numbers) throws IOException {
+        byte[] bytes = numbers.getBytes(StandardCharsets.US_ASCII);
+        try (SideFile file = new SideFile(disk, name)) {
             JournalLine.seal(file.buffer(), bytes, 0, bytes.length);
             file.finish();
         }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.journal.StoreOp;
 import sensornet.store.Disk;
 import sensornet.store.log.Journal;
 import sensornet.store.retention.ClockFile.Arrival;
@@ -40,6 +41,7 @@ public final class TrustedClock {
     private final Journal journal;
     private final LongSupplier nanos;
     private final List<Arrival> arrivals = new ArrayList<>();
+    private final ExpiryDay day;
     /** The last sequence number at startup. Later entries cannot validate the wall clock, as it may have supplied their times. */
     private long lastAtStart;
     private boolean loaded;
@@ -57,6 +59,7 @@ public final class TrustedClock {
         this.disk = disk;
         this.journal = journal;
         this.nanos = nanos;
+        day = new ExpiryDay(disk);
     }
 
     /** Records where the journal ends at startup. Call this after opening the journal. */
@@ -94,6 +97,12 @@ public final class TrustedClock {
             save();
         }
         return Math.min(now, trusted);
+    }
+
+    /** Returns the last entry that had expired before the current day. Call it after {@link AgeSearch#begin}, which updates the time. */
+    public long expiredBeforeToday(StoreOp.Age op) throws IOException {
+        // The daily limit cannot apply to a short history, so no file is needed.
+        return journal.last() <= StoreOp.Age.SMALL_A_DAY ? 0 : day.advance(Math.max(op.agreed(), journal.before()), trusted);
     }
 
     private void load(long now) throws IOException {

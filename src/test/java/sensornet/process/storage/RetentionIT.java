@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +24,7 @@ import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
 import sensornet.process.Readings;
 import sensornet.process.WrittenRows;
+import sensornet.store.Inspection;
 
 /** Readings that are older than {@code --keep-for} leave all peers, and one peer keeps them in its archive. */
 class RetentionIT {
@@ -39,6 +43,36 @@ class RetentionIT {
     private static void awaitOnlyYoung(List<PeerProcess> some) {
         Await.until("only the young readings are left, the same everywhere", () -> some.stream().allMatch(p ->
                 p.csv().bySensor().keySet().equals(Set.of("young")) && p.csv().rowCount() == YOUNG && p.csv().sameBytes(some.get(0).csv())));
+    }
+
+    /** Runs the peer until more readings have expired, kills it, and returns the last expired sequence number. */
+    private long expireBeyond(long expired, String keepFor) {
+        PeerProcess peer = peers.start("a", "--keep-data", "--keep-for", keepFor);
+        Await.until("more readings expire", () -> lastExpired(peer) > expired);
+        peer.kill9();
+        return lastExpired(peer);
+    }
+
+    private static long lastExpired(PeerProcess peer) {
+        try {
+            return Inspection.of(peer.dataDir().resolve("a")).before();
+        } catch (IOException e) {
+            return -1; // The peer is replacing its files.
+        }
+    }
+
+    @Test
+    void restartDoesNotAddToTheDailyLimit() throws IOException {
+        PeerProcess recorder = peers.start("a", "--keep-data");
+        recorder.feed(Readings.lines("old", 1, 60_000));
+        Instant lastMonth = Instant.now().minus(Duration.ofDays(40)).truncatedTo(ChronoUnit.SECONDS);
+        recorder.feed(Collections.nCopies(70_000, "DATA|newer|" + lastMonth + "|21.5||"));
+        recorder.feed(List.of("DATA|young||21.5||"));
+        Await.until("all readings are recorded", () -> Files.exists(recorder.dataDir().resolve("a/young.csv")));
+        recorder.terminate();
+        assertEquals(0, recorder.exitCode());
+        assertEquals(60_000, expireBeyond(0, "300d"));
+        assertEquals(100_000, expireBeyond(60_000, "30d"));
     }
 
     @Test

@@ -332,7 +332,7 @@ class StoreRetentionTest {
             joiner.append(1, days(1, 1, 2));
             joiner.commit(2);
             joiner.millis = START + (young ? 3 : 30) * DAY;
-            joiner.execute(new StoreOp.Age(10 * DAY, false));
+            joiner.execute(new StoreOp.Age(10 * DAY, false, 0));
             joiner.finish();
             String rows = joiner.csv("s1");
             try (LogLines log = new LogLines(Store.class)) {
@@ -444,7 +444,7 @@ class StoreRetentionTest {
     }
 
     private static long age(StoreFixture f, int keepDays) throws IOException {
-        f.execute(new StoreOp.Age(Duration.ofDays(keepDays).toMillis(), false));
+        f.execute(new StoreOp.Age(Duration.ofDays(keepDays).toMillis(), false, 0));
         f.finish();
         return f.events.aged.get(f.events.aged.size() - 1);
     }
@@ -540,7 +540,7 @@ class StoreRetentionTest {
         f.commit(21);
         f.millis = START + 3 * DAY;
         for (int pieces : new int[] {7, 1}) { // of three rows; the second time only the last entry
-            f.execute(new StoreOp.Age(Duration.ofDays(2).toMillis(), false));
+            f.execute(new StoreOp.Age(Duration.ofDays(2).toMillis(), false, 0));
             f.store.sync();
             int calls = 1;
             while (Stores.deliver(f.store, 3)) {

@@ -40,7 +40,7 @@ class TrustedClockTest {
     }
 
     private long tooOld(boolean othersHoldMore) throws IOException {
-        f.execute(new StoreOp.Age(30 * DAY, othersHoldMore));
+        f.execute(new StoreOp.Age(30 * DAY, othersHoldMore, 0));
         f.finish();
         return f.events.aged.get(f.events.aged.size() - 1);
     }
