@@ -42,7 +42,7 @@ record TlsOptions(Tls tls, List<GroupKey> keys, HttpToken token, List<String> wa
         if (token != null && tls == null) {
             warnings.add(raw.value(Opt.HTTP_TOKEN_FILE).shown() + " without TLS: whoever can listen on the network can read the token");
         }
-        for (Opt opt : List.of(Opt.KEY_FILE, Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE, Opt.HTTP_TOKEN_FILE)) {
+        for (Opt opt : Opt.SECRET_FILES) {
             Path file = path(raw, opt);
             if (file != null && SecretFiles.isOpenToOthers(file)) {
                 warnings.add(raw.value(opt).shown() + " can be read by every user of this machine: chmod o-rwx " + file);

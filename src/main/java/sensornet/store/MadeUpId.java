@@ -154,7 +154,7 @@ public final class MadeUpId implements AutoCloseable {
     private boolean holdsReadings() throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             List<String> known = List.of(NAME, KeepMark.NAME, DataDirectory.LOCK, DataDirectory.SENSOR_IDS, PromiseFile.NAME, Journal.NAME,
-                    DataDirectory.CHANGE_TOKEN, RunMark.NAME, TrustedClock.FILE, LogbookFile.NAME);
+                    DataDirectory.CHANGE_TOKEN, RunMark.NAME, TrustedClock.FILE, LogbookFile.NAME, LoadedOptions.NAME);
             // Readings that no group took are submitted again only by a start that keeps data. Any other start deletes
             // them.
             return !files.map(f -> f.toFile().getName())

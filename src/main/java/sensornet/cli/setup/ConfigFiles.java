@@ -62,6 +62,16 @@ final class ConfigFiles {
         }
     }
 
+    /** Replaces a file with another one from the same directory, and keeps its owner. This needs no free space. */
+    static void rename(Path next, Path file) throws IOException {
+        try {
+            shareWithService(next, file);
+            FileChanges.PATIENT.replace(next, file);
+        } catch (IOException e) {
+            throw failure("write", file, e);
+        }
+    }
+
     private static void shareWithService(Path next, Path old) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(next, PosixFileAttributeView.class);
         if (view == null) {

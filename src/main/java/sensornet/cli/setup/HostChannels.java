@@ -57,6 +57,13 @@ final class HostChannels {
         return destinations(channel).stream().filter(each -> !kept.contains(target(each))).toList();
     }
 
+    /** Returns the channels that have lost a destination or their name. A changed parameter or password does not count. */
+    static List<String> removed(HostOptions before, HostOptions after) {
+        List<String> names = all(after).stream().map(each -> each.spec().name()).toList();
+        return before.all(Opt.NOTIFY).stream().filter(channel -> !lost(channel, after).isEmpty()
+                || destinations(channel).stream().noneMatch(each -> names.contains(each.spec().name()))).toList();
+    }
+
     static String target(Destination destination) {
         return destination.sender().traits().target();
     }

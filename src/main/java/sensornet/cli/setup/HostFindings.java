@@ -1,14 +1,16 @@
 package sensornet.cli.setup;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.UUID;
 import sensornet.base.host.ToolOutput;
 import sensornet.cli.Opt;
 import sensornet.cli.RawOptions;
@@ -16,6 +18,7 @@ import sensornet.findings.MachineFindings;
 import sensornet.net.Adapter;
 import sensornet.net.BindAddress;
 import sensornet.status.DiskSpace;
+import sensornet.store.retention.TrimGate;
 
 /** Checks the computer itself, without needing a running peer. Each problem is returned as one line with a suggested fix. */
 final class HostFindings {
@@ -45,9 +48,10 @@ final class HostFindings {
         Path existing = ConfigFiles.nearestExisting(directory);
         try {
             FileStore store = Files.getFileStore(existing);
-            if (!Files.isDirectory(existing) || store.isReadOnly()) {
-                return Optional.of("nothing can be written in " + directory + (store.isReadOnly()
-                        ? ": the disk is read-only, which is typical of a worn SD card; replace it"
+            boolean isReadOnly = store.isReadOnly() || refusesWrites(existing);
+            if (!Files.isDirectory(existing) || isReadOnly) {
+                return Optional.of("nothing can be written in " + directory + (Files.isDirectory(existing)
+                        ? ": the disk is read-only or has failed, which is typical of a worn SD card; replace it"
                         : ": " + existing + " is a file; move it away"));
             }
             return Optional.ofNullable(DiskSpace.Room.of(store.getUsableSpace(), store.getTotalSpace(), -1, Double.NaN).warning())
@@ -57,10 +61,22 @@ final class HostFindings {
         }
     }
 
+    /** Writes and deletes a file. Since Linux 6.12, ext4 still shows itself as writable after an error has made it read-only. */
+    private static boolean refusesWrites(Path directory) {
+        try {
+            Files.write(directory.resolve(".doctor-" + UUID.randomUUID()), new byte[1], StandardOpenOption.CREATE_NEW,
+                    StandardOpenOption.SYNC, StandardOpenOption.DELETE_ON_CLOSE);
+            return false;
+        } catch (AccessDeniedException e) {
+            return false; // Doctor may run as a user who can only read the directory.
+        } catch (IOException e) {
+            return directory.toFile().getUsableSpace() >= TrimGate.RESERVE; // A full disk gets its own warning.
+        }
+    }
+
     /** Returns a warning for each key, keystore or token file in the options that the service cannot read. */
     static List<String> secretsClosedToService(RawOptions raw) {
-        return Stream.of(Opt.KEY_FILE, Opt.TLS_KEYSTORE, Opt.TLS_PASSWORD_FILE, Opt.HTTP_TOKEN_FILE)
-                .filter(opt -> raw.isGiven(opt) && !opt.isNoKey(raw.value(opt).text()))
+        return Opt.SECRET_FILES.stream().filter(opt -> raw.isGiven(opt) && !opt.isNoKey(raw.value(opt).text()))
                 .flatMap(opt -> readableByService(Path.of(raw.value(opt).text())).stream()).toList();
     }
 

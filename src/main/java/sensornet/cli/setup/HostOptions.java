@@ -168,13 +168,18 @@ final class HostOptions {
 
     /** Adds values to a repeatable option. A new value replaces existing values for the same sensor, channel or option key. */
     void add(Opt opt, List<String> values) {
+        add(opt, values, all(opt));
+    }
+
+    /** @param replaceable the existing values that a new one may replace */
+    void add(Opt opt, List<String> values, List<String> replaceable) {
         List<String> all = new ArrayList<>(all(opt));
         if (opt == Opt.SENSOR) {
             values.forEach(value -> addSensor(value, all.size()));
             return;
         }
         Set<String> subjects = values.stream().map(value -> subject(opt, value)).collect(Collectors.toSet());
-        all.removeIf(old -> !values.contains(old) && subjects.contains(subject(opt, old)));
+        all.removeIf(old -> replaceable.contains(old) && !values.contains(old) && subjects.contains(subject(opt, old)));
         set(opt, Stream.concat(all.stream(), values.stream()).distinct().toList());
     }
 
@@ -354,7 +359,7 @@ final class HostOptions {
         stage(files, path(), savedPeerEnv, peerEnv);
         for (Path path : files.keySet()) {
             if (Files.exists(path)) {
-                previousContents.put(path, Files.readAllBytes(path));
+                previousContents.put(path.toRealPath(), Files.readAllBytes(path));
             }
         }
         ConfigFiles.replace(files);
@@ -370,7 +375,7 @@ final class HostOptions {
         }
     }
 
-    /** Returns the old contents of the files that {@link #save} replaced. Files that it newly created need no restoring. */
+    /** Returns the old contents of the files that {@link #save} replaced, by their real paths. New files need no restoring. */
     Map<Path, byte[]> previousContents() {
         return previousContents;
     }

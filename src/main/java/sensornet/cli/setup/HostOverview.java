@@ -33,7 +33,7 @@ final class HostOverview {
         Map<String, String> variables = options.variables();
         List<String> unitArgs = !options.path().startsWith(SystemService.CONFIG) ? List.of("--peer-id=" + options.peerId())
                 : List.of("--peer-id=" + options.peerId(), "--keep-data", "--data-dir=" + options.dataDir(),
-                        "--log-dir=/var/log/sensornet");
+                        "--log-dir=" + SystemService.FIXED.get(Opt.LOG_DIR));
         try {
             RawOptions raw = RawOptions.read(unitArgs, variables);
             String table = ConfigReader.table(raw, ConfigReader.read(raw)).replace(" command line\n", " the service\n");

@@ -111,15 +111,25 @@ record NameChange(Kind kind, List<String> otherHosts) {
      * arguments swapped, this takes a rename back.
      */
     void mark(HostOptions from, HostOptions to) throws IOException {
+        ConfigFiles.replace(markFile(from, to));
+        deleteMark(from);
+    }
+
+    /** Returns the file that {@link #mark} writes, or none if this is not a rename. */
+    Map<Path, byte[]> markFile(HostOptions from, HostOptions to) throws IOException {
         if (!isRename()) {
-            return;
+            return Map.of();
         }
-        RenameMark unfinished = new RenameMark(from.peerDir());
-        List<String> formerIds = Stream.concat(Stream.of(from.peerId()), unfinished.formerIds().stream())
+        List<String> formerIds = Stream.concat(Stream.of(from.peerId()), new RenameMark(from.peerDir()).formerIds().stream())
                 .filter(id -> !id.equals(to.peerId())).toList();
         byte[] lines = (String.join("\n", formerIds) + "\n").getBytes(StandardCharsets.US_ASCII);
-        ConfigFiles.replace(Map.of(new RenameMark(to.peerDir()).file(), lines));
-        Files.deleteIfExists(unfinished.file());
+        return Map.of(new RenameMark(to.peerDir()).file(), lines);
+    }
+
+    void deleteMark(HostOptions host) throws IOException {
+        if (isRename()) {
+            Files.deleteIfExists(new RenameMark(host.peerDir()).file());
+        }
     }
 
     /** Moves a stopped peer's data at once, so that another run of setup finds it. Otherwise the peer does that at its next startup. */

@@ -4,11 +4,15 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
 import sensornet.store.DataDirectory;
+import sensornet.store.LoadedOptions;
 import sensornet.tls.Tls;
 
 /** Connects setup and doctor to the peer that runs on this host. */
@@ -35,5 +39,32 @@ final class RunningPeer {
         } catch (AccessDeniedException e) {
             throw ConfigFiles.failure("read", directory, e);
         }
+    }
+
+    /**
+     * Returns the names of the variables and secret files that have changed since the peer loaded them.
+     *
+     * @param inFiles the variables in the option files
+     */
+    static List<String> changes(LoadedOptions loaded, SystemService service, Path file, Map<String, String> inFiles) throws IOException {
+        List<String> changes = new ArrayList<>(loaded.changedVariables(inFiles));
+        if (!changes.isEmpty() && service.reads(file)) { // A value that the unit or a drop-in supplies is no change of the files.
+            Map<String, String> effective = service.unitVariables();
+            changes.removeIf(name -> effective.containsKey(name) && !effective.get(name).equals(inFiles.get(name)));
+        }
+        changes.addAll(loaded.changedFiles());
+        return changes;
+    }
+
+    /** Returns whether a peer is running, and has loaded the current option files and secrets. */
+    static boolean usesSaved(HostOptions options) throws IOException {
+        if (!DataDirectory.isInUse(options.peerDir())) {
+            return false;
+        }
+        SystemService service = new SystemService(options.peerId());
+        Optional<LoadedOptions> loaded = LoadedOptions.in(options.peerDir());
+        // In doubt, a service is restarted. A manually started peer is trusted, or setup could never apply its answers to that peer.
+        return loaded.isEmpty() ? !service.reads(options.path())
+                : changes(loaded.get(), service, options.path(), options.variables()).isEmpty();
     }
 }

@@ -4,11 +4,16 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import sensornet.base.Threads;
 import sensornet.cli.PeerDirectories;
+import sensornet.store.DataDirectory;
+import sensornet.store.RenameMark;
 
 /**
  * Restarts the service with new options. If the peer fails to start or setup is interrupted, it restores the options that the host
@@ -30,8 +35,8 @@ final class SetupRestart {
     private final boolean canRollBack;
     private final boolean isRenamed;
     private final Step showNextSteps;
-    /** Backups of the old files, keyed by backup path. They let the user roll back manually if a power failure interrupts setup. */
-    private final Map<Path, byte[]> backups = new TreeMap<>();
+    /** The files that have a backup. A rollback only renames the backups, so it also works if the disk has filled up. */
+    private final List<Path> backedUp = new ArrayList<>();
     private volatile boolean isSettled;
     /** The failure to report, or null if there is none. Guarded by {@code this}. */
     private IOException outcome;
@@ -47,13 +52,13 @@ final class SetupRestart {
         // With the old options, a copy would pose as its original.
         canRollBack = hasChanged && hasHistory && before.isConfigured() && !change.isCopy();
         isRenamed = (hasHistory || change.kind() != NameChange.Kind.NONE) && !before.peerId().equals(options.peerId());
-        if (canRollBack) {
-            options.previousContents().forEach((path, bytes) -> backups.put(Path.of(path + ".before-setup"), bytes));
-        }
     }
 
     /** @param healthCheck a check that runs after the restart and throws if the peer is not working */
     void run(Step healthCheck, PrintStream err) throws IOException {
+        if (canRollBack) {
+            backUp();
+        }
         // The hook handles Ctrl-C or a lost terminal. Those also kill systemctl, so both this thread and the hook may call settle().
         Thread shutdownHook = new Thread(() -> {
             if (settle(new IOException("setup was stopped before the peer had started")) != null) {
@@ -79,15 +84,36 @@ final class SetupRestart {
         }
     }
 
+    /** The backups also let the user roll back manually if a power failure interrupts setup. */
+    private void backUp() throws IOException {
+        Map<Path, byte[]> files = new LinkedHashMap<>(change.markFile(options, before));
+        files.putAll(options.previousContents());
+        Map<Path, byte[]> backups = new LinkedHashMap<>();
+        files.forEach((file, bytes) -> backups.put(backupOf(file), bytes));
+        try {
+            ConfigFiles.replace(backups);
+        } catch (IOException e) {
+            throw new IOException("the options are saved, but the peer was not restarted: " + e.getMessage() + ", and run setup again", e);
+        }
+        backedUp.addAll(files.keySet());
+        if (!options.previousContents().isEmpty()) {
+            prompter.say("Until the peer has started, the old options are kept in " + options.previousContents().keySet().stream()
+                    .map(file -> backupOf(file).toString()).sorted().collect(Collectors.joining(" and ")) + ". Ctrl-C restores them.");
+        }
+    }
+
+    private static Path backupOf(Path file) {
+        return Path.of(file + ".before-setup");
+    }
+
     private void start() throws IOException {
         SystemService service = new SystemService(options.peerId());
-        if (!backups.isEmpty()) {
-            ConfigFiles.replace(backups);
-            prompter.say("Until the peer has started, the old options are kept in "
-                    + backups.keySet().stream().map(Path::toString).collect(Collectors.joining(" and ")) + ". Ctrl-C restores them.");
-        }
         if (isRenamed) {
             new SystemService(before.peerId()).disable(); // The old unit would keep the ports and sensors in use.
+        }
+        Optional<Path> former = new RenameMark(options.peerDir()).formerDirectory().filter(DataDirectory::isInUse);
+        if (former.isPresent() && !isRenamed) { // An earlier setup has renamed the host without starting the peer.
+            new SystemService(former.get().toFile().getName()).disable();
         }
         prompter.say("Starting " + service.unit() + ". That takes a while on a small host.");
         if (!isSettled) {
@@ -104,8 +130,8 @@ final class SetupRestart {
             isSettled = true;
             try {
                 outcome = failure == null ? null : new IOException(giveUp() + failure.getMessage(), failure);
-                for (Path backup : backups.keySet()) {
-                    Files.deleteIfExists(backup);
+                for (Path file : backedUp) {
+                    Files.deleteIfExists(backupOf(file));
                 }
             } catch (IOException e) {
                 outcome = e;
@@ -120,8 +146,10 @@ final class SetupRestart {
             showNextSteps.run();
             return "the options are saved, but ";
         }
-        change.mark(options, before);
-        ConfigFiles.replace(options.previousContents());
+        for (Path file : backedUp) {
+            ConfigFiles.rename(backupOf(file), file);
+        }
+        change.deleteMark(options);
         prompter.say("Restoring the old options.");
         try {
             if (isRenamed) {

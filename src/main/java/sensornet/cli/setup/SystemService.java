@@ -3,11 +3,19 @@ package sensornet.cli.setup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import sensornet.base.host.ToolOutput;
+import sensornet.cli.ChangeOptions;
+import sensornet.cli.Opt;
+import sensornet.cli.UsageException;
 
 /** The systemd unit of one peer. */
 record SystemService(String peerId) {
     static final Path CONFIG = Path.of("/etc/sensornet");
+    /** The unit's command line gives these options, so the option files cannot change them. */
+    static final Map<Opt, String> FIXED = Map.of(Opt.KEEP_DATA, "true", Opt.DATA_DIR, ChangeOptions.OF_SERVICE.toString(),
+            Opt.LOG_DIR, "/var/log/sensornet");
     static final String USER = "sensornet";
     /** The timeout for controlling the unit. At startup a peer may repair its history, which takes minutes on a slow host. */
     private static final Duration CONTROL_TIMEOUT = Duration.ofMinutes(15);
@@ -20,6 +28,24 @@ record SystemService(String peerId) {
     boolean reads(Path options) {
         ToolOutput files = ToolOutput.of("systemctl", "show", "--property=EnvironmentFiles", unit());
         return files.succeeded() && files.text().contains(options.toString());
+    }
+
+    /** Returns the variables that the unit and its drop-ins set, or none if there is no unit. */
+    Map<String, String> unitVariables() throws IOException {
+        try {
+            return new ServiceUnit(Path.of("/"), unit() + ".service").variables();
+        } catch (UsageException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Returns a problem and its fix if the service would ignore this value in its option files. */
+    static Optional<String> ignores(Opt opt, String value) {
+        if (!FIXED.containsKey(opt) || FIXED.get(opt).equalsIgnoreCase(value.replaceFirst("/+$", ""))) {
+            return Optional.empty();
+        }
+        return Optional.of("the service ignores " + opt.flag + " " + value + " (" + opt.variable() + "), and always uses " + FIXED.get(opt)
+                + ": leave it out" + (opt == Opt.KEEP_DATA ? "" : ", and see 'Using another disk' in guide/installation.md"));
     }
 
     /** Returns whether the unit's effective setting, including the user's overrides, has the given value. */

@@ -44,6 +44,26 @@ class SetupChangeTest {
     }
 
     @Test
+    @Tag("long")
+    void joinLineKeepsACommandThatSharesItsNameWithAUrlAndNamesTheUrlThatItReplaces() throws Exception {
+        String line = setup("a", "", "--yes", "--notify", "anna=" + NTFY + "new");
+        String push = options("a").all(Opt.NOTIFY).getFirst();
+        setup("b", line, "--yes", "--join", "--notify", "anna=text:cat", "--notify", "anna=ntfy://127.0.0.1:2/old-secret");
+        String out = setup("b", line, "--yes", "--join");
+        assertEquals(List.of("anna=text:cat", push), options("b").all(Opt.NOTIFY));
+        assertThat(out).containsOnlyOnce("is removed").contains("anna=ntfy://127.0.0.1:2/**** is removed").doesNotContain("old-secret");
+        assertThat(setup("b", line, "--yes", "--join")).contains("No files were changed").doesNotContain("is removed");
+    }
+
+    @Test
+    @Tag("long")
+    void setupNamesAChannelThatAnOptionReplacesButNotOneThatOnlyGetsAnotherParameter() throws Exception {
+        setup("a", "", "--yes", "--notify", "anna=text:cat", "--notify", "ben=" + NTFY + "ben");
+        assertThat(setup("a", "", "--yes", "--notify", "anna=" + NTFY + "anna", "--notify", "ben=" + NTFY + "ben?dark=45m"))
+                .containsOnlyOnce("is removed").contains("anna=text:**** is removed from this host.");
+    }
+
+    @Test
     void retentionOfTwelveMinutesRequiresForceEvenOnANewHost() throws Exception {
         String refusal = assertThrows(UsageException.class, () -> setup("a", "", "--yes", "--keep-for=12min")).getMessage();
         assertTrue(refusal.contains("a year is 365d"), refusal);

@@ -6,113 +6,27 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.FreePorts;
-import sensornet.Needs;
 import sensornet.cli.setup.JoinLine;
 import sensornet.notify.NtfyServer;
 import sensornet.process.Await;
 import sensornet.process.Commands;
 import sensornet.process.Jar;
 import sensornet.process.PeerProcess;
-import sensornet.process.Peers;
 import sensornet.process.TerminalSession;
 import sensornet.process.WalkSite;
 import sensornet.store.RenameMark;
 import sensornet.tls.GroupKey;
 
-/** Setup around a start of the service, on one host. As in {@code WalkIT}, the test starts the peer in place of systemd. */
-class SetupIT {
+/** Setup around a start of the service, on one host. */
+class SetupIT extends SetupSite {
     private static final String TOPIC = "sensornet-\\w{20}";
-
-    @RegisterExtension
-    final Peers peers = new Peers();
-    private final Map<String, PeerProcess> running = new HashMap<>();
-    private Path etc;
-
-    @BeforeEach
-    void install() throws IOException {
-        Needs.unix("a systemctl that is a script");
-        Commands.assumeWorks("python3", "--version");
-        Commands.assumeWorks("env", "--default-signal=INT", "true");
-        install("a");
-    }
-
-    /** The other methods then mean that host. */
-    private void install(String host) throws IOException {
-        etc = Files.createDirectories(peers.dir().toAbsolutePath().resolve("etc-" + host));
-        SlowSystemctl.installIn(etc);
-        Files.writeString(etc.resolve("peer.env"), "PEER_PEER_ID=" + host + "\nPEER_DATA_DIR=" + etc.resolve("data")
-                + "\nPEER_BROADCAST_PORT=" + peers.broadcastPort() + "\n");
-    }
-
-    /** A test that runs in the background has inherited that Ctrl-C is ignored. */
-    private TerminalSession setup(String options) throws IOException {
-        return terminal("setup", options);
-    }
-
-    private TerminalSession terminal(String command, String options) throws IOException {
-        return new TerminalSession(peers.dir(), "env", "--default-signal=INT", "sh", "-ec", "cd \"$0\"; PATH=$0:$PATH; exec \"$1\""
-                + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar \"$2\" " + command + " --config-dir \"$0\" " + options, etc.toString(),
-                PeerProcess.javaCommand(), PeerProcess.JAR.toAbsolutePath().toString());
-    }
-
-    private void firstSetup(String options) throws IOException {
-        try (TerminalSession setup = setup("--yes --no-start --bind 127.0.0.1 --sensor mock " + options)) {
-            setup.awaitExit(0);
-        }
-    }
-
-    private PeerProcess start(String host, TerminalSession setup) throws IOException {
-        setup.await("Starting");
-        if (running.containsKey(host)) {
-            running.get(host).terminate();
-            running.get(host).exitCode();
-        }
-        PeerProcess peer = peers.startAt(etc.resolve("data"), host, PeerProcess.Launch.by("sh", "-c", "set -a; . \"$0\"; exec \"$@\"",
-                etc.resolve("peer.env").toString()), List.of());
-        Files.delete(etc.resolve("restarting"));
-        running.put(host, peer);
-        return peer;
-    }
-
-    /** On that host, whose systemctl then waits for {@link #start}. */
-    private TerminalSession change(String host, String options) throws IOException {
-        etc = etc.resolveSibling("etc-" + host);
-        Files.createFile(etc.resolve("restarting"));
-        return setup(options);
-    }
-
-    /** Returns what the screen has shown. */
-    private String finish(String host, TerminalSession setup) throws IOException {
-        start(host, setup);
-        setup.await(JoinLine.PREFIX).awaitExit(0);
-        return setup.screen();
-    }
-
-    private String join(String host, String screen, String options) throws IOException {
-        try (TerminalSession setup = change(host, "--join --yes --bind 127.0.0.1 " + options)) {
-            return finish(host, setup.answer("", WalkSite.first(JoinLine.PREFIX + "\\S+", screen)));
-        }
-    }
-
-    private String doctor() {
-        try (TerminalSession doctor = terminal("doctor", "")) {
-            doctor.awaitExit(3);
-            return doctor.screen();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
     private static long tests(NtfyServer ntfy, String topic) {
         return ntfy.poll(topic, "").stream().filter(message -> message.get("message").toString().contains("This is a test")).count();
