@@ -79,7 +79,7 @@ public final class LoadedOptions {
         }
     }
 
-    /** Returns the names of the variables that differ from these. Other variables than options may come from outside the files. */
+    /** Returns the names of these variables that have other values in the peer, and of the options that only the peer has. */
     public List<String> changedVariables(Map<String, String> variables) {
         Set<String> names = new TreeSet<>(variables.keySet());
         hashes.stringPropertyNames().stream().filter(name -> name.startsWith("PEER_")).forEach(names::add);

@@ -51,6 +51,8 @@ final class RunningPeer {
         if (!changes.isEmpty() && service.reads(file)) { // A value that the unit or a drop-in supplies is no change of the files.
             Map<String, String> effective = service.unitVariables();
             changes.removeIf(name -> effective.containsKey(name) && !effective.get(name).equals(inFiles.get(name)));
+        } else {
+            changes.retainAll(inFiles.keySet()); // A manually started peer may have additional variables from its shell.
         }
         changes.addAll(loaded.changedFiles());
         return changes;
