@@ -30,6 +30,7 @@ public final class RuleTransfer {
     private final List<Edit> edits = new ArrayList<>();
     private final List<String> removed = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
+    private boolean isRestoring;
 
     /**
      * @param probe one of the probes that get the name, all of which belong to one sensor
@@ -76,9 +77,14 @@ public final class RuleTransfer {
 
     /** Restores the rules that an earlier naming removed from this probe, except those that would compete again. */
     public void restoreRules() {
-        for (String text : logbook.get(AlarmBook.NAME, probe).map(entry -> entry.field(REMOVED)).orElse("").lines().toList()) {
+        isRestoring = true;
+        for (String text : removedEarlier(probe).lines().toList()) {
             parsed(text).ifPresent(rule -> restore(rule.withBearer(probe)));
         }
+    }
+
+    private String removedEarlier(String id) {
+        return logbook.get(AlarmBook.NAME, id).map(entry -> entry.field(REMOVED)).orElse("");
     }
 
     private boolean competes(Rule rule) {
@@ -134,9 +140,9 @@ public final class RuleTransfer {
         return edits;
     }
 
-    /** Returns the value of {@link #REMOVED} for the new name entries. */
-    public String removed() {
-        return String.join("\n", removed);
+    /** Returns the value of {@link #REMOVED} for a probe's new name entry. A mere rename keeps the value of the previous entry. */
+    public String removed(String id) {
+        return removed.isEmpty() && !isRestoring ? removedEarlier(id) : String.join("\n", removed);
     }
 
     /** Returns the lines to append to the response. */

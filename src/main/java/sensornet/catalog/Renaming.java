@@ -79,7 +79,7 @@ public record Renaming(Catalog catalog, List<String> renamed, List<String> other
         if (fromNow || joinsFromAnotherSensor(rules)) {
             fields.put(RuleTransfer.MOVED, "true");
         }
-        rules.map(RuleTransfer::removed).filter(text -> !text.isEmpty()).ifPresent(text -> fields.put(RuleTransfer.REMOVED, text));
+        rules.map(each -> each.removed(id)).filter(text -> !text.isEmpty()).ifPresent(text -> fields.put(RuleTransfer.REMOVED, text));
         return Edit.put(Catalog.NAME, id, fields);
     }
 

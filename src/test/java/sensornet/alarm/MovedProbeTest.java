@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FullTier;
 
@@ -126,6 +127,16 @@ class MovedProbeTest {
         lab.name("lab1-3", "Vaccines");
         lab.name("Vaccines", "Sera");
         assertThat(lab.rules()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Vaccines, Sera", "lab1-3, Vaccines"})
+    void limitIsStillRestoredAfterTheFreezerIsRenamedOrTheCommandIsRepeated(String sensor, String name) {
+        monitorTheFridge();
+        lab.name("lab1-3", "Vaccines");
+        lab.name(sensor, name);
+        lab.name("lab1-3", "Fridge");
+        assertThat(lab.rules()).contains(FRIDGE_RULE);
     }
 
     @Test
