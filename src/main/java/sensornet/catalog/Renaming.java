@@ -86,7 +86,8 @@ public record Renaming(Catalog catalog, List<String> renamed, List<String> other
     /** A probe without a name or rule of its own is a replacement. It has been in the appliance for a while, so its readings count. */
     private boolean joinsFromAnotherSensor(Optional<RuleTransfer> rules) {
         boolean hadName = !renamed.contains(formerName());
-        return !others.isEmpty() && !formerName().equals(name) && (hadName || rules.filter(RuleTransfer::isMonitoredApart).isPresent());
+        boolean joins = !others.stream().allMatch(catalog::isRetired) && !formerName().equals(name);
+        return joins && (hadName || rules.filter(RuleTransfer::isMonitoredApart).isPresent());
     }
 
     private String formerName() {

@@ -140,6 +140,17 @@ class MovedProbeTest {
     }
 
     @Test
+    void takingTheNameOfARetiredFreezerDoesNotRestartTheDelay() {
+        lab.retire("Vaccines");
+        lab.name("lab1-3", "New");
+        lab.add("New above 5 for 30m");
+        lab.reads("lab1-3", 10);
+        lab.group.run(20 * MINUTE);
+        lab.name("New", "Vaccines");
+        assertEquals(List.of("lab1-3"), lab.raisedWithin(12 * MINUTE));
+    }
+
+    @Test
     void rulesWithoutARivalInTheTargetFollowTheProbe() {
         monitorTheFridge();
         lab.add("Fridge silent for 2h");
