@@ -27,6 +27,8 @@ public final class RuleTransfer {
     /** The rules of the sensor that the probe joins, and the probe's other rules. */
     private final List<Rule> targetRules;
     private final List<Rule> ownRules;
+    /** The target's rules that did not apply to the probe before. A pattern that matches both sensors is no limit of the target's own. */
+    private final List<Rule> gainedRules;
     private final List<Edit> edits = new ArrayList<>();
     private final List<String> removed = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
@@ -44,6 +46,7 @@ public final class RuleTransfer {
         List<Rule> rules = AlarmRecords.rules(logbook).stream().filter(rule -> !rule.isAboutHosts()).toList();
         targetRules = rules.stream().filter(rule -> target.stream().anyMatch(id -> before.selects(rule.subject(), id))).toList();
         ownRules = rules.stream().filter(rule -> before.selects(rule.subject(), probe) && !targetRules.contains(rule)).toList();
+        gainedRules = targetRules.stream().filter(rule -> !before.selects(rule.subject(), probe)).toList();
     }
 
     /** Returns whether a rule monitors the probe as a sensor of its own, rather than along with the sensor that it joins. */
@@ -62,7 +65,7 @@ public final class RuleTransfer {
             boolean isPattern = rule.subject().isPattern();
             boolean matches = after.selectsEvenIfRetired(rule.subject(), probe);
             boolean follows = matches || (leavesRetiredProbes && !isPattern);
-            if (follows && !isPattern && competes(rule)) {
+            if (follows && !isPattern && competes(rule, gainedRules)) {
                 remove(rule);
                 continue;
             }
@@ -87,9 +90,9 @@ public final class RuleTransfer {
         return logbook.get(AlarmBook.NAME, id).map(entry -> entry.field(REMOVED)).orElse("");
     }
 
-    private boolean competes(Rule rule) {
+    private boolean competes(Rule rule, List<Rule> rivals) {
         return rule.kind() == Alarm.Kind.LIMIT
-                && targetRules.stream().anyMatch(other -> other.kind() == Alarm.Kind.LIMIT && column(other).equals(column(rule)));
+                && rivals.stream().anyMatch(other -> other.kind() == Alarm.Kind.LIMIT && column(other).equals(column(rule)));
     }
 
     /** A rule can call a column by a device's own name for it, such as {@code freezer_temp} for {@code temperature_c}. */
@@ -112,7 +115,7 @@ public final class RuleTransfer {
     }
 
     private void restore(Rule rule) {
-        if (competes(rule)) {
+        if (competes(rule, targetRules)) {
             removed.add(rule.text());
             return;
         }

@@ -151,6 +151,14 @@ class MovedProbeTest {
     }
 
     @Test
+    void patternThatMatchesBothSensorsDoesNotDisplaceTheFreezersLimit() {
+        lab.add("* above 40");
+        lab.name("lab1-3", "New probe");
+        lab.name("Vaccines", "New probe");
+        assertThat(lab.rules()).contains(FREEZER_RULE);
+    }
+
+    @Test
     void rulesWithoutARivalInTheTargetFollowTheProbe() {
         monitorTheFridge();
         lab.add("Fridge silent for 2h");
