@@ -115,7 +115,9 @@ public final class RuleTransfer {
     }
 
     private void restore(Rule rule) {
-        if (competes(rule, targetRules)) {
+        List<Rule> following = ownRules.stream()
+                .filter(own -> !own.subject().isPattern() && after.selects(own.subject(), probe)).toList();
+        if (competes(rule, targetRules) || competes(rule, following)) {
             removed.add(rule.text());
             return;
         }

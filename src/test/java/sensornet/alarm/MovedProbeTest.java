@@ -159,6 +159,17 @@ class MovedProbeTest {
     }
 
     @Test
+    void removingTheNameOfTheFreezersOnlyProbeDoesNotRestoreTheFridgesLimit() {
+        monitorTheFridge();
+        lab.name("lab1-3", "Vaccines");
+        lab.reads("lab1-3", CommandLab.COLD);
+        lab.care(desk -> desk.removeName("lab1-2"));
+        lab.edit(FREEZER_RULE, "Vaccines above -16");
+        assertThat(lab.care(desk -> desk.removeName("Vaccines"))).doesNotContain("Restored");
+        assertEquals(List.of(), lab.raised());
+    }
+
+    @Test
     void rulesWithoutARivalInTheTargetFollowTheProbe() {
         monitorTheFridge();
         lab.add("Fridge silent for 2h");
