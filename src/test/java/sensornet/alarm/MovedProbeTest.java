@@ -180,6 +180,15 @@ class MovedProbeTest {
     }
 
     @Test
+    void limitOnAnotherQuantityFollowsTheProbe() {
+        lab.group.reports("lab1", "lab1-3", "humidity_pct", 50);
+        lab.group.run(MINUTE);
+        lab.name("lab1-3", "Fridge");
+        lab.add("Fridge humidity_pct above 80");
+        assertThat(lab.name("lab1-3", "Vaccines")).doesNotContain("Removed");
+    }
+
+    @Test
     void limitOfAPairStaysWithTheProbeThatRemains() {
         lab.reads("lab1-3", CommandLab.COLD);
         lab.name("lab1-3", "Vaccines");

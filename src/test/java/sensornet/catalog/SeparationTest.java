@@ -3,6 +3,7 @@ package sensornet.catalog;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.internal.choice.ProbeState;
 import sensornet.internal.choice.ProbeUse;
+import sensornet.logbook.Edit;
 import sensornet.logbook.Logbook;
 import sensornet.logbook.MemoryLogbooks;
 import sensornet.query.Pace;
@@ -57,6 +59,15 @@ class SeparationTest {
         change("", desk -> desk.name("second", "Freezer"));
         logbook.append("", new ProbeUse("28-0000075d1a02", ProbeState.ADDED, ProbeState.NONE, "a", "second", "first").edit("Replaced"));
         change("", desk -> desk.name("first", "Spare"));
+        assertTexts("second", "Cellar");
+    }
+
+    @Test
+    void renamedSensorKeepsTheTextsThatItHadFromARetiredNamesake() {
+        assign("first", "Cellar");
+        logbook.append("", Edit.put(Hiding.KIND, "first", Map.of(RetiredProbes.RETIRED, "true")));
+        change("", desk -> desk.name("second", "Freezer"));
+        change("", desk -> desk.name("Freezer", "Sera"));
         assertTexts("second", "Cellar");
     }
 
