@@ -47,7 +47,7 @@ record Breach(WatchedSeries series, Judge judge, Excursion excursion, boolean is
      */
     private Alarm.Evidence evidence(long since) {
         Alarm.Evidence own = excursion.evidence();
-        long from = series.owner.sensor().isPair() ? Math.min(own.from(), series.toSensorTime(since)) : own.from();
+        long from = series.owner.sensor().ids().size() > 1 ? Math.min(own.from(), series.toSensorTime(since)) : own.from();
         return new Alarm.Evidence(own.value(), own.worst(), from, own.newest());
     }
 }

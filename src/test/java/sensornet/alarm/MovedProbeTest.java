@@ -89,6 +89,37 @@ class MovedProbeTest {
         assertEquals(List.of("lab1-3"), lab.raisedWithin(4 * MINUTE));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void replacementContinuesTheDelayOfAProbeThatFailedDuringAThaw(boolean isNamedSpare) {
+        lab.reads("lab1-3", CommandLab.COLD);
+        lab.group.stops("lab1-3");
+        if (isNamedSpare) {
+            lab.name("lab1-3", "Spare");
+        }
+        lab.reads("lab1-2", 0);
+        lab.group.run(20 * MINUTE);
+        lab.group.stops("lab1-2");
+        lab.group.run(3 * MINUTE);
+        lab.name("lab1-3", "Vaccines");
+        lab.reads("lab1-3", 0);
+        assertEquals(List.of(), lab.raisedWithin(5 * MINUTE));
+        assertThat(lab.raisedWithin(4 * MINUTE)).hasSize(1);
+    }
+
+    @Test
+    void excursionOfAReplacementIsNotDatedFromAnEarlierProbesLastValueOnceItHasBeenCold() {
+        lab.reads("lab1-3", CommandLab.COLD);
+        lab.reads("lab1-2", 0);
+        lab.group.run(MINUTE);
+        lab.group.stops("lab1-2");
+        lab.name("lab1-3", "Vaccines");
+        lab.group.run(15 * MINUTE);
+        lab.reads("lab1-3", 0);
+        assertEquals(List.of(), lab.raisedWithin(28 * MINUTE));
+        assertEquals(List.of("lab1-3"), lab.raisedWithin(4 * MINUTE));
+    }
+
     @Test
     void unnamedProbeWithARuleForItsIdCountsAsAnotherSensor() {
         lab.add("lab1-3 outside 2..8");
