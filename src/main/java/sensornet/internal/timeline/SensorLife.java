@@ -90,16 +90,21 @@ public final class SensorLife {
         return names.lastEntry().getValue();
     }
 
-    /** Returns the other names that the sensor had in the period, keyed by the time at which each name ended. */
+    /** Returns the other names that the sensor had in the period, keyed by when each ended. Its first name applies retroactively. */
     public SortedMap<Long, String> formerNames(long from, long to) {
         SortedMap<Long, String> former = new TreeMap<>();
         names.headMap(names.lastKey()).forEach((since, name) -> {
-            boolean isId = probes.stream().anyMatch(probe -> probe.stint.id().equals(name));
-            if (since < to && names.higherKey(since) > from && !isId && !name.equals(name())) {
+            boolean hadBegun = since < to || names.headMap(since).values().stream().allMatch(this::isId);
+            boolean isOtherName = !isId(name) && !name.equals(name());
+            if (isOtherName && hadBegun && names.higherKey(since) > from) {
                 former.put(names.higherKey(since), name);
             }
         });
         return former;
+    }
+
+    private boolean isId(String name) {
+        return probes.stream().anyMatch(probe -> probe.stint.id().equals(name));
     }
 
     NavigableMap<Long, String> names() {

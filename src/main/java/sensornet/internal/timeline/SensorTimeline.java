@@ -62,6 +62,9 @@ public final class SensorTimeline {
     }
 
     record PastRule(Rule rule, ValidityPeriod validity) {
+        boolean isByUser() {
+            return validity.put().field(RuleTransfer.BY_NAMING).isEmpty();
+        }
     }
 
     /** A note with its history. {@code removed} is the time of its removal, or {@link Long#MAX_VALUE} if it still exists. */
@@ -159,8 +162,7 @@ public final class SensorTimeline {
             }
         }
         NavigableSet<Long> builtOn = new TreeSet<>();
-        rules.stream().filter(each -> each.validity.put().field(RuleTransfer.BY_NAMING).isEmpty())
-                .forEach(each -> builtOn.add(each.validity.from()));
+        rules.stream().filter(PastRule::isByUser).forEach(each -> builtOn.add(each.validity.from()));
         notes.forEach(each -> builtOn.add(each.written));
         List<Naming> all = byId.values().stream().flatMap(List::stream).toList();
         for (List<Naming> own : byId.values()) {
@@ -192,10 +194,11 @@ public final class SensorTimeline {
 
     /**
      * Returns whether a naming was corrected within minutes and can be ignored. It is kept if something depends on it: a rule or note added
-     * in between, a rename of the whole sensor, or another id that took this id as its name.
+     * in between, a move that leaves the past with it, a rename of the whole sensor, or another id that took this id as its name.
      */
     private static boolean isMistake(Naming naming, Naming next, NavigableSet<Long> builtOn, List<Naming> all) {
-        return next.time() - naming.time() < AT_ONCE_MS && builtOn.subSet(naming.time(), next.time()).isEmpty()
+        boolean isQuickCorrection = next.time() - naming.time() < AT_ONCE_MS && next.past() != Past.STAYS;
+        return isQuickCorrection && builtOn.subSet(naming.time(), next.time()).isEmpty()
                 && all.stream().filter(other -> !other.id().equals(naming.id())).noneMatch(other -> (other.time() == next.time()
                         && other.name().equals(next.name())) || (other.time() == naming.time() && other.name().equals(naming.id())));
     }
@@ -270,7 +273,7 @@ public final class SensorTimeline {
 
     /** Returns whether {@code alarm edit} replaced this rule with another. */
     boolean wasEdited(ValidityPeriod rule) {
-        return rules.stream().map(PastRule::validity)
+        return rules.stream().filter(PastRule::isByUser).map(PastRule::validity)
                 .anyMatch(next -> next.from() == rule.to() && next.put().clock() > rule.put().clock() && next.to() > rule.to());
     }
 

@@ -155,6 +155,24 @@ class ReusedNameReportTest {
         assertEquals("{Freezer 3=60}", minutesOut("06", "--sensor", "Freezer 3"));
     }
 
+    @Test
+    void firstNameAppliesToEarlierReadingsEvenIfTheProbeMovesMinutesLater() throws IOException, UsageException {
+        recordJune("b");
+        name(AUGUST, "b", "Fridge");
+        move("2025-08-01T00:01:00Z", "Fridge", "Cellar");
+
+        assertEquals("{Fridge=0}", minutesOut("06", "--sensor", "b"));
+    }
+
+    @Test
+    void reportFromBeforeTheFirstNameGivesThatNameAsTheFormerOne() throws IOException, UsageException {
+        recordJune("b");
+        name(AUGUST, "b", "Fridge");
+        name("2025-08-02T00:00:00Z", "Fridge", "Cellar");
+
+        assertThat(page("06")).contains("This sensor was called Fridge until 2 Aug 2025 00:00.");
+    }
+
     private void giveTheNameToANewFreezer() throws IOException {
         retire();
         recordJune("b");
