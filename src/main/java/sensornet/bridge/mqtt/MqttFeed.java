@@ -65,7 +65,9 @@ final class MqttFeed {
         backlog = output.progress();
         recorded = 0;
         boolean isSent = sendPage(peer, end); // After a short outage, subscribers thus get the readings before the states.
-        announce();
+        if (!isSent) {
+            announce();
+        }
         output.reachedEnd(isCurrent);
         while (!isSent || !isCurrent) {
             boolean wasCurrent = isCurrent;
@@ -97,7 +99,7 @@ final class MqttFeed {
         isCurrent |= head.sequence() == before || System.nanoTime() - since < QUICK_NANOS;
     }
 
-    /** Sends the next page of the backlog, and returns whether all readings up to the position {@code end} are sent. */
+    /** Sends the next page of the backlog, and returns whether all that the peer has up to the position {@code end} is sent. */
     private boolean sendPage(String peer, String end) throws IOException {
         String before = backlog.position();
         long left = Positions.number(end) - backlog.sequence();
@@ -114,6 +116,9 @@ final class MqttFeed {
 
     /** Publishes new readings as they arrive. Returns after one page, since a burst such as an import may be a new backlog. */
     private void follow(String peer) throws IOException {
+        if (backlog.sequence() < head.sequence()) { // Following from the head would skip the rest of the backlog.
+            throw new IOException(peer + " does not have the readings after sequence " + backlog.sequence() + " yet");
+        }
         String before = head.position();
         // The head forgets which readings it has seen: a merge may have moved one that the backlog has not sent.
         head = new StateCheckpoint(before, 0).start();

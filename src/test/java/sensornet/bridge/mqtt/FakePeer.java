@@ -42,6 +42,17 @@ final class FakePeer {
         return this;
     }
 
+    /** Adds the only reading of another host. It keeps its identity if it is removed and added again, as in a merge. */
+    synchronized void addFromOtherHost(String sensor) {
+        int n = rows.size() + 1;
+        rows.add(n + "," + Instant.now() + "," + sensor + ",1,,,b/1,1,x-" + n + "\n");
+        notifyAll();
+    }
+
+    synchronized void removeLast() {
+        rows.removeLast();
+    }
+
     /** Lets the first readings expire. */
     FakePeer expire(int readings) {
         expired = readings;

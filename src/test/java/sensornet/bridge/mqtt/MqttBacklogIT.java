@@ -79,6 +79,7 @@ class MqttBacklogIT {
         awaitText(current, "-20");
         peer.add(Instant.now(), "freezer", "-5,,");
         awaitText(current, "\"temperature_c\":-5");
+        awaitText(rig.heard("t/state-progress"), "x-6000"); // The position of either reading of the freezer.
         assertEquals(List.of(), readings);
         assertThat(bridge.said()).contains("60001 readings", "10 min").hasLineCount(1);
     }
@@ -105,6 +106,40 @@ class MqttBacklogIT {
             LockSupport.parkNanos(100_000_000);
         }
         assertEachOnceInOrder(12_500, readings);
+    }
+
+    @Test
+    void backlogResumesWithoutAGapFromAPeerThatIsStillCatchingUp() throws Exception {
+        rig.broker(dir);
+        FakePeer lagging = add(rig.peer(), 3);
+        rig.run(System.err, lagging, "--once");
+        // This is how a bridge leaves the broker when it stops during a backlog: the states are ahead of the readings.
+        MqttSession client = rig.client();
+        client.send(Publication.retained("t/state-progress", new StateCheckpoint("x-200", 1).text()));
+        client.settle();
+        List<String> readings = rig.heard("t/readings/#");
+        BridgeRig.Running bridge = rig.start(lagging);
+        Eventually.until("the bridge waits for the peer", () -> lagging.signs() > 0 || !bridge.said().isEmpty());
+        assertThat(bridge.said()).doesNotContain("sending a backlog");
+        add(lagging, 198);
+        awaitText(readings, "\"sequence\":201");
+        assertThat(readings).hasSize(198);
+    }
+
+    @Test
+    void readingThatAMergeMovesBehindTheBacklogIsSent() throws Exception {
+        rig.broker(dir);
+        FakePeer peer = add(rig.peer(), 400);
+        peer.addFromOtherHost("moved");
+        List<String> states = rig.heard("t/state/moved");
+        List<String> readings = rig.heard("t/readings/moved");
+        rig.start(peer);
+        awaitText(states, "moved");
+        peer.removeLast();
+        add(peer, 1);
+        Eventually.until("the bridge follows", () -> peer.signs() > 0);
+        peer.addFromOtherHost("moved");
+        awaitText(readings, "moved");
     }
 
     @ParameterizedTest
