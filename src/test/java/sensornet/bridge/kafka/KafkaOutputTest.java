@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.bridge.ProgressLine;
 import sensornet.bridge.TargetFailure;
 import sensornet.client.ReadingProgress;
@@ -81,5 +83,14 @@ class KafkaOutputTest {
             }
             assertEquals(LongStream.rangeClosed(1, READINGS).mapToObj(Long::toString).toList(), log.committed, "broken after " + first);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "5, 3"})
+    void expiredReadingsGiveExitCodeThreeUnlessItIsTheFirstRun(long sentBefore, int exitCode) {
+        ProgressLine line = new ProgressLine(new PrintStream(PrintStream.nullOutputStream()));
+        line.begin(sentBefore);
+        new KafkaOutput(new BreakingLog(), "t", "g", new ReadingProgress(), line).missed(9);
+        assertEquals(exitCode, line.exitCode());
     }
 }

@@ -68,6 +68,15 @@ class MqttOutputTest {
     }
 
     @Test
+    void undoneImportAheadOfABacklogDoesNotMarkTheBacklogAsSent() {
+        ProgressLine line = new ProgressLine(new PrintStream(PrintStream.nullOutputStream()));
+        MqttOutput output = MqttOutputs.plain(new BreakingBroker(Integer.MAX_VALUE), TOPICS, new ReadingProgress(), line);
+        output.holdReadings(true);
+        output.undone(TestRecord.reading("5", "2026-01-01T00:00:00Z", "s", "20.0", "", ""), "x-5");
+        assertEquals(new ReadingProgress().text(), output.progress().text());
+    }
+
+    @Test
     void whereverTheConnectionBreaksTheNextBridgeLeavesNoReadingOut() {
         int repeated = 0;
         for (int broken = 0; broken < 3 * READINGS; broken++) {

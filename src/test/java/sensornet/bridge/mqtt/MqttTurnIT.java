@@ -97,6 +97,22 @@ class MqttTurnIT {
     }
 
     @Test
+    void standbySendsEverythingAgainAfterAUserHasClearedTheProgress() throws Exception {
+        rig.broker(dir);
+        FakePeer peer = peer(2);
+        BridgeRig.Running active = rig.start(peer);
+        awaitText(rig.heard(TOPICS.progress()), "a/1 2");
+        BridgeRig.Running standby = rig.start(peer);
+        Eventually.until(standby::said, () -> standby.said().contains("standing by"));
+        List<String> readings = rig.heard(TOPICS.readings("attic"));
+        MqttSession user = rig.client();
+        user.send(Publication.retained(TOPICS.progress(), ""));
+        user.settle();
+        active.stop();
+        Eventually.until(readings::toString, () -> readings.size() == 2);
+    }
+
+    @Test
     void aBridgeWhosePeerIsGoneLeavesTheReadingsToAnother() throws Exception {
         rig.broker(dir);
         List<String> readings = rig.heard(TOPICS.readings("attic"));
