@@ -1,6 +1,6 @@
 package sensornet.internal.series;
 
-import java.util.function.IntSupplier;
+import java.util.function.IntToLongFunction;
 
 /**
  * Keeps a series of dropouts from passing as a device that sends in bursts. {@link Gaps} sees only a pause's neighbours, among which the
@@ -10,8 +10,8 @@ import java.util.function.IntSupplier;
 final class Dropouts {
     /** After this many dropouts within the adapted limit, the sensor is taken to have changed its schedule. */
     private static final int MAX_TOLERATED = 24;
-    /** A series of dropouts is over after this time without one. */
-    private static final long SERIES_OVER_MS = 24 * 3_600_000L;
+    /** Repeated silences can keep the learned limit raised for this long. */
+    private static final long ADAPTED_MS = 24 * 3_600_000L;
 
     private long steadyMs;
     private SilenceLimit lastExceeded;
@@ -20,30 +20,49 @@ final class Dropouts {
 
     /** Returns the limit for a pause that begins at {@code time}, without any increase that the current series has caused. */
     SilenceLimit unadapted(long time, SilenceLimit learned) {
-        boolean isInSeries = time < seriesEnd && tolerated < MAX_TOLERATED;
-        return isInSeries && lastExceeded.millis() < learned.millis() ? lastExceeded : learned;
+        boolean isInSeries = time <= seriesEnd && tolerated < MAX_TOLERATED;
+        return isInSeries && lastExceeded.millis() < learned.usualMs() ? lastExceeded : learned;
     }
 
     /**
      * Accepts the next pause, and returns whether it is a dropout.
      *
      * @param learned the silence limit at the start of the pause, without the terms of any rule
-     * @param runLength gives the pause's {@link Gaps#runLength}
+     * @param pauses this pause and its neighbours, as for {@link Gaps#isGap}
      */
-    boolean take(long time, long length, SilenceLimit learned, IntSupplier runLength) {
+    boolean take(long time, SilenceLimit learned, IntToLongFunction pauses, int before, int after) {
+        long length = pauses.applyAsLong(0);
         boolean isSilence = length > learned.millis();
+        if (steadyMs <= SilenceLimit.LONG_MS && isSilence && learned.isKnown()) {
+            steadyMs = longestSteadyMs(learned, pauses, after);
+        }
         if (steadyMs <= SilenceLimit.LONG_MS) {
-            // Until a sensor has reported for longer than a burst lasts, its long pauses may be its schedule.
+            // Unless a sensor reports for longer than a burst lasts, now or later, its long pauses may be its schedule.
             steadyMs = isSilence ? 0 : steadyMs + length;
             return false;
         }
-        if (length <= unadapted(time, learned).millis() || isSlowerInterval(length, isSilence, runLength.getAsInt())) {
+        if (length <= unadapted(time, learned).millis() || isSlowerInterval(length, isSilence, Gaps.runLength(pauses, before, after))) {
             return false;
         }
         lastExceeded = isSilence ? learned : lastExceeded;
         tolerated = isSilence ? 0 : tolerated + 1;
-        seriesEnd = time + length + SERIES_OVER_MS;
+        // A single silence starts no lasting series, because a new radio sensor has one before its routine gaps are learned.
+        boolean isRepeatedSilence = isSilence && time <= seriesEnd;
+        long nextWithinMs = isRepeatedSilence ? ADAPTED_MS : Math.min(length, SilenceLimit.LONG_MS);
+        seriesEnd = Math.max(seriesEnd, time + length + nextWithinMs);
         return true;
+    }
+
+    /** Returns the longest time after the pause in which the sensor keeps to this limit. */
+    private static long longestSteadyMs(SilenceLimit limit, IntToLongFunction pauses, int after) {
+        long longest = 0;
+        long steady = 0;
+        for (int i = 1; i <= after; i++) {
+            long pause = pauses.applyAsLong(i);
+            steady = pause > limit.millis() ? 0 : steady + pause;
+            longest = Math.max(longest, steady);
+        }
+        return longest;
     }
 
     /** An interval of hours needs more proof, because a failing sensor that sends stray readings looks the same. */

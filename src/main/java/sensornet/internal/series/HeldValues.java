@@ -191,7 +191,7 @@ public final class HeldValues {
         SilenceLimit limit = learned.under(terms.apply(held.time));
         boolean standsOut = Gaps.isGap(pauses, before, after);
         held.silenceLimitMs = (standsOut ? learned : dropouts.unadapted(held.time, learned)).under(limit.terms()).millis();
-        boolean isDropout = dropouts.take(held.time, length, learned, () -> Gaps.runLength(pauses, before, after));
+        boolean isDropout = dropouts.take(held.time, learned, pauses, before, after);
         boolean missedThree = taken == 1 || ((standsOut || isDropout) && !held.hasActiveProbeUpTo(next));
         if (missedThree && isIntervalOfSlowerPace(pauses, before, after)) {
             interval = pause(-1);

@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,28 @@ class ReportEdgesTest {
         assertEquals(875, minutesWithoutData(JUNE, "f1"));
         assertEquals(List.of("f1 had no data on Tue 3 Jun from 00:00, for 2 h 55 min."
                 + " There were also other gaps longer than the allowed time without data. There was no alarm."), verdict(JUNE));
+    }
+
+    @Test
+    void dropoutsThatBeginInASensorsFirstHourAreMissingData() throws IOException, UsageException {
+        probe("f1", i -> i < 3 * DAY ? null : dropouts(3 * DAY + 7, 5).apply(i));
+        assertEquals(875, minutesWithoutData("--from 2025-06-03 --to 2025-06-10", "f1"));
+    }
+
+    @Test
+    void dropoutsRightAfterAnOutageOfWeeksAreMissingData() throws IOException, UsageException {
+        probe("f1", i -> i >= DAY && i < 20 * DAY ? null : dropouts(20 * DAY + 7, 5).apply(i));
+        assertEquals(875, minutesWithoutData("--from 2025-06-20 --to 2025-06-30", "f1"));
+    }
+
+    @Test
+    void newRadioSensorsFirstSilenceDoesNotTurnItsRoutineGapsIntoSilences() throws IOException, UsageException {
+        rule("radio above 8");
+        Random random = new Random(6);
+        int[] percentiles = IntStream.range(0, 5 * 720).map(i -> random.nextInt(100)).toArray();
+        record.add("radio", "2025-05-30T00:00:00Z", Duration.ofMinutes(2), percentiles.length, i -> percentiles[i] < 30 ? null : "4");
+        assertEquals(List.of("The readings of radio stayed within their limits. radio had gaps in the data."),
+                verdict("--from 2025-06-01 --to 2025-06-03T23:00"));
     }
 
     @Test
@@ -194,12 +218,16 @@ class ReportEdgesTest {
         lines.subList(1, 100).clear();
         Files.write(record.dir.resolve("f1.csv"), lines);
         record.expired = 100;
-        String command = printed.getLast().replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&amp;", "&");
-        Process shell = new ProcessBuilder("sh", "-c", command).directory(record.dir.toFile()).redirectErrorStream(true).start();
-        assertEquals(printed.getFirst() + "  -\n", new String(shell.getInputStream().readAllBytes(), UTF_8));
-        assertEquals(0, shell.waitFor());
+        assertCommandPrintsHash(printed);
         assertEquals(printed, footerCodes(JUNE));
         assertThat(footerCodes(JUNE + " --full-hash")).contains("peer verify --up-to " + (32 * DAY + 1) + " DIRECTORY");
+    }
+
+    private void assertCommandPrintsHash(List<String> footer) throws IOException, InterruptedException {
+        String command = footer.getLast().replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&amp;", "&");
+        Process shell = new ProcessBuilder("sh", "-c", command).directory(record.dir.toFile()).redirectErrorStream(true).start();
+        assertEquals(footer.getFirst() + "  -\n", new String(shell.getInputStream().readAllBytes(), UTF_8));
+        assertEquals(0, shell.waitFor());
     }
 
     /** Returns the footer's hash and its command. */
