@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import sensornet.csvfile.CsvBlocks;
+import sensornet.csvfile.CsvHeader;
 import sensornet.csvfile.CsvLine;
 import sensornet.csvfile.CsvRow;
 
@@ -35,6 +37,14 @@ public final class RowDigest {
                 }
             }
         });
+    }
+
+    /** Returns the columns that follow the six fixed ones in the sensor's file, in the order in which they are hashed. */
+    public static List<String> extraColumns(SensorHistory history, String sensor) throws IOException {
+        try (CsvBlocks csv = history.open(sensor)) {
+            CsvHeader header = CsvHeader.parse(csv.buf, 0, Math.max(0, csv.headerLength - 1), CsvHeader.MOST_FURTHER);
+            return header == null ? List.of() : header.further();
+        }
     }
 
     static void feed(MessageDigest digest, byte[] line, int from, int to) {

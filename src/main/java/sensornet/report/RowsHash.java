@@ -18,11 +18,18 @@ import sensornet.query.TimeOrderedRows;
  */
 final class RowsHash {
     private static final long MINUTE = 60_000;
+    /** Expiry can drop and reorder a file's extra columns. This awk action restores the layout that the variable {@code extra} names. */
+    private static final String IN_HASHED_LAYOUT = " { row = extra ? $1 FS $2 FS $3 FS $4 FS $5 FS $6 : $0; n = split(extra, name);"
+            + " for (i = 1; i <= n; i++) row = row FS (name[i] in at ? $(at[name[i]]) : \"\"); print row }"
+            + " FNR == 1 { split(\"\", at); for (i = 7; i <= NF; i++) at[$i] = i }";
 
     private final RecordView record;
     private final long from;
     private final long to;
     private final StringBuilder files = new StringBuilder();
+    /** The value of awk's variable {@code extra} after the last of the {@link #files}. */
+    private String extra = "";
+    private String action = "";
     private MessageDigest digest = Fingerprint.newDigest();
 
     RowsHash(RecordView record, ReportPeriod period) {
@@ -47,8 +54,19 @@ final class RowsHash {
             } else {
                 RowDigest.update(digest, record.history(), rowsOf(id), record.heartbeat());
             }
-            files.append(" ./").append(CsvName.of(id));
+            addFile(id);
         }
+    }
+
+    private void addFile(String id) throws IOException {
+        List<String> columns = RowDigest.extraColumns(record.history(), id);
+        String layout = columns.size() > 1 ? String.join(",", columns) : ""; // A single extra column cannot move.
+        if (!layout.equals(extra)) {
+            extra = layout;
+            action = IN_HASHED_LAYOUT;
+            files.append(" extra=").append(layout);
+        }
+        files.append(" ./").append(CsvName.of(id));
     }
 
     private TimeOrderedRows.Question rowsOf(String id) {
@@ -59,8 +77,8 @@ final class RowsHash {
     Fingerprint fingerprint(String why) {
         return new Fingerprint("this report's rows up to sequence " + record.lastSequence(), HexFormat.of().formatHex(digest.digest()),
                 why + " Until one of these rows expires, this command prints the same hash in the data directory of any host or backup:",
-                "awk -F, '$1 <= " + record.lastSequence() + " && $2 >= \"" + minute(from) + "\" && $2 < \"" + minute(to) + "\"'"
-                        + (files.isEmpty() ? " /dev/null" : files) + " | sed 's/,*$//' | sha256sum");
+                "awk -F, '$1 <= " + record.lastSequence() + " && $2 >= \"" + minute(from) + "\" && $2 < \"" + minute(to) + "\""
+                        + action + "'" + (files.isEmpty() ? " /dev/null" : files) + " | sed 's/,*$//' | sha256sum");
     }
 
     private static String minute(long time) {

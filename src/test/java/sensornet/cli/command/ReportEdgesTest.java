@@ -223,6 +223,23 @@ class ReportEdgesTest {
         assertThat(footerCodes(JUNE + " --full-hash")).contains("peer verify --up-to " + (32 * DAY + 1) + " DIRECTORY");
     }
 
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void footersCommandStillPrintsItsHashAfterExpiryHasDroppedAndReorderedColumns()
+            throws IOException, UsageException, InterruptedException {
+        String header = "sequence,timestamp,sensor_id,temperature_c,humidity_pct,pressure_hpa,";
+        String kept = "2,2025-06-10T00:00:30Z,f1,-20,,,";
+        record.add("f1", BEFORE, STEP, 2, i -> "-20");
+        record.add("f2", "2025-06-10T00:00:30Z", "-20,,,400");
+        Path file = record.dir.resolve("f1.csv");
+        Files.write(file, List.of(header + "aux,rssi,battery_pct", "1," + BEFORE + ",f1,-20,,,1,-50", kept + ",-50,80"));
+        List<String> printed = footerCodes("--from 2025-06-10T00:00:07Z --to 2025-06-10T00:00:45Z");
+        assertThat(printed.getLast()).contains("./f1.csv", "./f2.csv");
+        assertCommandPrintsHash(printed);
+        Files.write(file, List.of(header + "battery_pct,rssi", kept + "80,-50"));
+        assertCommandPrintsHash(printed);
+    }
+
     private void assertCommandPrintsHash(List<String> footer) throws IOException, InterruptedException {
         String command = footer.getLast().replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&amp;", "&");
         Process shell = new ProcessBuilder("sh", "-c", command).directory(record.dir.toFile()).redirectErrorStream(true).start();
