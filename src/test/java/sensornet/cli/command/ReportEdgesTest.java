@@ -100,6 +100,17 @@ class ReportEdgesTest {
     }
 
     @Test
+    void dropoutsOfAPairAreMissingDataOnlyIfBothProbesDropOut() throws IOException, UsageException {
+        for (String id : List.of("both-a", "both-b", "one-a", "one-b")) {
+            record.change(BEFORE, "anna", Edit.put("name", id, Map.of("name", "f-" + id.substring(0, id.length() - 2))));
+            record.add(id, id.endsWith("a") ? "2025-05-31T00:00:00Z" : "2025-05-31T00:02:30Z", STEP, 32 * DAY,
+                    id.equals("one-b") ? i -> "-20" : dropouts(3 * DAY, 5));
+        }
+        assertThat(minutesWithoutData(JUNE, "f-both")).as("at least the three that raise an alarm").isBetween(3 * 175.0, 5 * 175.0);
+        assertEquals(0, minutesWithoutData(JUNE, "f-one"));
+    }
+
+    @Test
     void newRadioSensorsFirstSilenceDoesNotTurnItsRoutineGapsIntoSilences() throws IOException, UsageException {
         rule("radio above 8");
         Random random = new Random(6);
@@ -132,6 +143,17 @@ class ReportEdgesTest {
         rule("house " + atNight + " during 18:00-06:00 UTC");
         Map<Integer, String> byHour = Map.of(3 * 24 + 17, peak, 3 * 24 + 18, later);
         probe("house", i -> byHour.getOrDefault(i / HOUR, "0"));
+        assertThat(verdict(JUNE).get(0)).contains("from 17:00, for 2 h; the peak was " + peak + ".0 °C.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"above 35, above 25, 39, 31.5", "below -35, below -25, -39, -31.5"})
+    void peakIsTheMostExtremeValueEvenIfTheLimitChangesDuringAShortGap(String byDay, String atNight, String peak, String later)
+            throws IOException, UsageException {
+        rule("house " + byDay + " during 06:00-18:00 UTC");
+        rule("house " + atNight + " during 18:00-06:00 UTC");
+        Map<Integer, String> byHour = Map.of(3 * 24 + 17, peak, 3 * 24 + 18, later);
+        probe("house", i -> i / 6 == 2 * (3 * 24 + 18) ? null : byHour.getOrDefault(i / HOUR, "0"));
         assertThat(verdict(JUNE).get(0)).contains("from 17:00, for 2 h; the peak was " + peak + ".0 °C.");
     }
 
@@ -205,6 +227,14 @@ class ReportEdgesTest {
         record.expired = 1;
         assertThat(report(JUNE)).contains("Readings before 10 Jun 2025 00:00 have expired.");
         assertThat(report(JUNE + " --sensor f1 --format csv").lines().filter(row -> row.contains("have expired"))).hasSize(9);
+    }
+
+    @Test
+    void onlySensorsOldestRowInTheFutureDoesNotDateTheExpiry() throws IOException, UsageException {
+        record.add("f1", "2099-01-10T00:00:00Z", "-20");
+        record.add("f1", "2025-06-10T00:00:00Z", STEP, 22 * DAY, i -> "-20");
+        record.expired = 1;
+        assertThat(report(JUNE)).contains("Readings before 10 Jun 2025 00:00 have expired.");
     }
 
     @Test

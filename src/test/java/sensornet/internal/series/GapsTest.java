@@ -90,6 +90,12 @@ class GapsTest {
     }
 
     @Test
+    void chartShowsNoGapsAmongSlowReadingsWhoseIntervalIsNoMultipleOfABucket() {
+        long[] everyHundredMinutes = IntStream.range(0, 101).mapToLong(i -> i % 5 == 0 || i % 5 == 2 ? 1 : 0).toArray();
+        assertEquals(0, Gaps.inParts(everyHundredMinutes, 2_400_000, 1_200_000).size());
+    }
+
+    @Test
     void gapDetectionUsesTheReportingIntervalInEffectAtTheTime() {
         IntPredicate slowFastSlow = s -> s % (s / 28_800 == 1 ? 60 : 1_800) == 0;
         assertEquals(0, minutesWithoutData(slowFastSlow));
