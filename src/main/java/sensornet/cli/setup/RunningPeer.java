@@ -45,11 +45,12 @@ final class RunningPeer {
      * Returns the names of the variables and secret files that have changed since the peer loaded them.
      *
      * @param inFiles the variables in the option files
+     * @param ofService all variables of the service, if they are known
      */
-    static List<String> changes(LoadedOptions loaded, SystemService service, Path file, Map<String, String> inFiles) throws IOException {
+    static List<String> changes(LoadedOptions loaded, Map<String, String> inFiles, Optional<Map<String, String>> ofService) {
         List<String> changes = new ArrayList<>(loaded.changedVariables(inFiles));
-        if (!changes.isEmpty() && service.reads(file)) { // A value that the unit or a drop-in supplies is no change of the files.
-            Map<String, String> effective = service.unitVariables();
+        if (ofService.isPresent()) { // A value that the unit or a drop-in supplies is no change of the files.
+            Map<String, String> effective = ofService.get();
             changes.removeIf(name -> effective.containsKey(name) && !effective.get(name).equals(inFiles.get(name)));
         } else {
             changes.retainAll(inFiles.keySet()); // A manually started peer may have additional variables from its shell.
@@ -59,7 +60,7 @@ final class RunningPeer {
     }
 
     /** Returns whether a peer is running, and has loaded the current option files and secrets. */
-    static boolean usesSaved(HostOptions options) throws IOException {
+    static boolean usesSaved(HostOptions options) {
         if (!DataDirectory.isInUse(options.peerDir())) {
             return false;
         }
@@ -67,6 +68,6 @@ final class RunningPeer {
         Optional<LoadedOptions> loaded = LoadedOptions.in(options.peerDir());
         // In doubt, a service is restarted. A manually started peer is trusted, or setup could never apply its answers to that peer.
         return loaded.isEmpty() ? !service.reads(options.path())
-                : changes(loaded.get(), service, options.path(), options.variables()).isEmpty();
+                : changes(loaded.get(), options.variables(), service.variables(options.path())).isEmpty();
     }
 }

@@ -30,12 +30,12 @@ record SystemService(String peerId) {
         return files.succeeded() && files.text().contains(options.toString());
     }
 
-    /** Returns the variables that the unit and its drop-ins set, or none if there is no unit. */
-    Map<String, String> unitVariables() throws IOException {
+    /** Returns the variables that the unit and its drop-ins set, or empty if it does not read that file or cannot be read itself. */
+    Optional<Map<String, String>> variables(Path options) {
         try {
-            return new ServiceUnit(Path.of("/"), unit() + ".service").variables();
-        } catch (UsageException e) {
-            throw new IOException(e.getMessage(), e);
+            return reads(options) ? Optional.of(new ServiceUnit(Path.of("/"), unit() + ".service").variables()) : Optional.empty();
+        } catch (IOException | UsageException e) {
+            return Optional.empty(); // Only root may be able to read a drop-in that has a password.
         }
     }
 
