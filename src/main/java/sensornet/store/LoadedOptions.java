@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,8 @@ import sensornet.tls.SecretFiles;
 /**
  * Hashes of the environment variables and secret files that a peer has loaded. They show whether it needs a restart.
  *
- * <p>A hash could reveal a weak password. So only the peer's user can read the file, and each hash includes Linux's random id of the
- * current boot, which a copy of the directory lacks. Other systems have no such id, and get no file.
+ * <p>A hash could reveal a weak password. So only the peer's user and group can read the file, as with the change token. Each hash also
+ * includes Linux's random id of the current boot, which a copy of the directory lacks. Other systems have no such id, and get no file.
  */
 public final class LoadedOptions {
     static final String NAME = "loaded-options";
@@ -68,7 +69,9 @@ public final class LoadedOptions {
         if (bootId.isEmpty()) {
             return;
         }
-        Path next = Files.createTempFile(directory, NAME, SideFile.TEMP); // Only its owner can read a temporary file.
+        // A member of the group must be able to back up the whole directory.
+        Path next = Files.createTempFile(directory, NAME, SideFile.TEMP,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
         try (OutputStream out = Files.newOutputStream(next)) {
             if (!SecretFiles.isOpenToOthers(next)) { // Some file systems, such as FAT, ignore permissions.
                 hashes.store(out, null);

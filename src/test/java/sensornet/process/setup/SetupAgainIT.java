@@ -72,7 +72,7 @@ class SetupAgainIT extends SetupSite {
                 + etc.resolve("device-token") + ", " + etc.resolve("group.key") + ":");
         assertOnlyTheFirstSetupRestarts();
         Path loaded = etc.resolve("data/a/loaded-options");
-        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(loaded)));
+        assertEquals("rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(loaded)));
         assertThat(Files.readString(loaded)).doesNotContain("hunter2");
     }
 
