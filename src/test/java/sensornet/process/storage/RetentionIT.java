@@ -62,7 +62,7 @@ class RetentionIT {
     }
 
     @Test
-    void restartDoesNotAddToTheDailyLimit() throws IOException {
+    void restartDoesNotAddToTheDailyLimitButANewDayDoes() throws IOException {
         PeerProcess recorder = peers.start("a", "--keep-data");
         recorder.feed(Readings.lines("old", 1, 60_000));
         Instant lastMonth = Instant.now().minus(Duration.ofDays(40)).truncatedTo(ChronoUnit.SECONDS);
@@ -73,6 +73,8 @@ class RetentionIT {
         assertEquals(0, recorder.exitCode());
         assertEquals(60_000, expireBeyond(0, "300d"));
         assertEquals(100_000, expireBeyond(60_000, "30d"));
+        Files.delete(recorder.dataDir().resolve("a/expiry-day")); // This begins a new day without a change of the clock.
+        assertEquals(130_000, expireBeyond(100_000, "30d"));
     }
 
     @Test
