@@ -57,6 +57,16 @@ class SetupChangeTest {
 
     @Test
     @Tag("long")
+    void commandThatIsGivenWithAJoinLineDoesNotReplaceThePastedUrlOfThatName() throws Exception {
+        String line = setup("a", "", "--yes", "--notify", "anna=" + NTFY + "anna");
+        String push = options("a").all(Opt.NOTIFY).getFirst();
+        setup("b", line, "--yes", "--join", "--notify", "anna=text:cat");
+        assertEquals(List.of("anna=text:cat", push), options("b").all(Opt.NOTIFY));
+        assertThat(setup("b", line, "--yes", "--join", "--notify", "anna=text:cat")).contains("No files were changed");
+    }
+
+    @Test
+    @Tag("long")
     void setupNamesAChannelThatAnOptionReplacesButNotOneThatOnlyGetsAnotherParameter() throws Exception {
         setup("a", "", "--yes", "--notify", "anna=text:cat", "--notify", "ben=" + NTFY + "ben");
         assertThat(setup("a", "", "--yes", "--notify", "anna=" + NTFY + "anna", "--notify", "ben=" + NTFY + "ben?dark=45m"))
