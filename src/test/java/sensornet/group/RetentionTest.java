@@ -55,6 +55,18 @@ class RetentionTest {
     }
 
     @Test
+    void agreementOnEntriesThatWereCutIsForgotten() {
+        leader.install(A, A, B);
+        fill();
+        retention.follow(5_000);
+        OwnJournal journal = leader.group().journal();
+        journal.cut(500, null);
+        journal.onCut(new JournalSnapshot(0, 500, 500, 1, Map.of(A.identity(), 500L), List.of(new ViewMark(journal.tag(), 1))));
+        retention.onCut();
+        assertEquals(new StoreOp.Age(30 * DAY_MS, false, 500), askedAfterHeartbeat(0));
+    }
+
+    @Test
     void theMemberWhoseClockIsBehindIsNamedOnceADay() {
         try (LogLines log = new LogLines(Retention.class)) {
             leader.install(A, A, B, C);

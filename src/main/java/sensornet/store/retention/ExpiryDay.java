@@ -43,8 +43,10 @@ final class ExpiryDay {
             day = expired > day.base() ? new Day(day.base(), now) : new Day(expired, NOT_BEGUN);
         } else if (now - day.beganAt() >= DAY_MS) {
             day = new Day(expired, NOT_BEGUN);
-        } else if (now < day.beganAt()) { // The clock was set back, which must not suspend expiry for longer than a day.
-            day = new Day(day.base(), now);
+        } else {
+            // A merge may have lowered the sequence numbers, which must not lift the limit.
+            // The clock may have been set back, which must not suspend expiry for longer than a day.
+            day = new Day(Math.min(day.base(), expired), Math.min(day.beganAt(), now));
         }
         save();
         return day.base();

@@ -52,6 +52,14 @@ class ExpiryDayTest {
     }
 
     @Test
+    void limitStillAppliesAfterAMergeIntoAHistoryWithLowerSequenceNumbers() throws IOException {
+        boot(START, 5_000);
+        boot(START + DAY, 5_000);
+        assertEquals(5_000, boot(START + DAY, 6_000));
+        assertEquals(200, boot(START + DAY + HOUR, 200));
+    }
+
+    @Test
     void damagedFileIsReplaced() throws IOException {
         disk.put(ExpiryDay.FILE, new byte[40]);
         assertEquals(1_000, boot(START, 1_000));
