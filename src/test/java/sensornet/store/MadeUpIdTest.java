@@ -143,6 +143,7 @@ class MadeUpIdTest {
         assertFalse(isDiscarded(KeptFiles.PARKED + 1, new byte[1], true));
         assertTrue(isDiscarded(KeptFiles.PARKED + 1, new byte[1], false));
         assertTrue(isDiscarded(Journal.NAME, new byte[0], true));
+        assertTrue(isDiscarded(LoadedOptions.NAME, new byte[1], true));
     }
 
     private boolean isDiscarded(String file, byte[] content, boolean kept) throws IOException {
