@@ -1,6 +1,7 @@
 package sensornet.internal.series;
 
 import java.util.function.IntToLongFunction;
+import java.util.function.LongPredicate;
 
 /**
  * Keeps a series of dropouts from passing as a device that sends in bursts. {@link Gaps} sees only a pause's neighbours, among which the
@@ -12,6 +13,8 @@ final class Dropouts {
     private static final int MAX_TOLERATED = 24;
     /** Repeated silences can keep the learned limit raised for this long. */
     private static final long ADAPTED_MS = 24 * 3_600_000L;
+    /** The pauses of a regular interval differ by at most a tenth. */
+    private static final int JITTER_DIVISOR = 10;
 
     private long steadyMs;
     private SilenceLimit lastExceeded;
@@ -41,7 +44,7 @@ final class Dropouts {
             steadyMs = isSilence ? 0 : steadyMs + length;
             return false;
         }
-        if (length <= unadapted(time, learned).millis() || isSlowerInterval(length, isSilence, Gaps.runLength(pauses, before, after))) {
+        if (length <= unadapted(time, learned).millis() || isSlowerInterval(isSilence, pauses, before, after)) {
             return false;
         }
         lastExceeded = isSilence ? learned : lastExceeded;
@@ -65,8 +68,13 @@ final class Dropouts {
         return longest;
     }
 
-    /** An interval of hours needs more proof, because a failing sensor that sends stray readings looks the same. */
-    private static boolean isSlowerInterval(long length, boolean isSilence, int runLength) {
-        return length <= SilenceLimit.LONG_MS ? runLength >= Gaps.SLOW_RUN : !isSilence && runLength >= MAX_TOLERATED;
+    /** A failing sensor that sends stray readings has long pauses too. So an interval must be regular, or be kept for very long. */
+    private static boolean isSlowerInterval(boolean isSilence, IntToLongFunction pauses, int before, int after) {
+        long length = pauses.applyAsLong(0);
+        if (!isSilence && Gaps.runLength(pauses, before, after, pause -> true) >= MAX_TOLERATED) {
+            return true;
+        }
+        LongPredicate isRegular = pause -> Math.abs(pause - length) <= length / JITTER_DIVISOR;
+        return length <= SilenceLimit.LONG_MS && Gaps.runLength(pauses, before, after, isRegular) >= Gaps.SLOW_RUN;
     }
 }

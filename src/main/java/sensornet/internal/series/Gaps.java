@@ -3,6 +3,7 @@ package sensornet.internal.series;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntToLongFunction;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -88,19 +89,23 @@ public final class Gaps {
         return Math.max(earlier, later) >= SLOW_RUN && Math.min(earlier, later) <= 1;
     }
 
-    /** Counts the run of equal or longer pauses that includes this one. A changed interval or an imported file gives a long run. */
-    static int runLength(IntToLongFunction pauses, int before, int after) {
-        return 1 + longPausesInARow(pauses, -1, before) + longPausesInARow(pauses, 1, after);
+    /**
+     * Measures the run of equal or longer pauses that includes this one. A changed interval or an imported file gives a long run.
+     *
+     * @param counts which other pauses of the run to count, by their length
+     */
+    static int runLength(IntToLongFunction pauses, int before, int after, LongPredicate counts) {
+        return 1 + longPausesInARow(pauses, -1, before, counts) + longPausesInARow(pauses, 1, after, counts);
     }
 
     /** Counts the adjoining pauses that are about as long or longer. Brief bursts, such as a repeated radio message, do not end the run. */
-    private static int longPausesInARow(IntToLongFunction pauses, int direction, int count) {
+    private static int longPausesInARow(IntToLongFunction pauses, int direction, int count, LongPredicate counts) {
         long aboutAsLong = pauses.applyAsLong(0) * 3 / 4;
         int run = 0;
         long burstMs = 0;
         for (int i = 1; i <= Math.min(count, NEIGHBOURS) && burstMs < MIN_GAP_MS; i++) {
             long pause = pauses.applyAsLong(direction * i);
-            run += pause >= aboutAsLong ? 1 : 0;
+            run += pause >= aboutAsLong && counts.test(pause) ? 1 : 0;
             burstMs = pause >= aboutAsLong ? 0 : burstMs + pause;
         }
         return run;
@@ -180,6 +185,6 @@ public final class Gaps {
         // Equal pauses can differ by one bucket, so the neighbours are rounded up.
         IntToLongFunction generous = k -> pauses.applyAsLong(k) + (k == 0 ? 0 : Math.round(partMs));
         boolean isLongSilence = limitMs > 0 && emptyMs > Math.max(limitMs, HOUR);
-        return (isLongSilence && runLength(generous, before, after) < SLOW_RUN) || isGap(pauses, before, after);
+        return (isLongSilence && runLength(generous, before, after, pause -> true) < SLOW_RUN) || isGap(pauses, before, after);
     }
 }

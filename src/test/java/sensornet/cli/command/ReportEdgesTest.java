@@ -88,6 +88,13 @@ class ReportEdgesTest {
     }
 
     @Test
+    void irregularPausesWithOneReadingBetweenThemAreNotTakenForASlowerInterval() throws IOException, UsageException {
+        List<Integer> strayReadings = List.of(0, 6, 15, 22, 34, 42, 53, 63);
+        probe("f1", i -> i > 3 * DAY && i < 3 * DAY + 63 && !strayReadings.contains(i - 3 * DAY) ? null : "-20");
+        assertEquals((63 - 7) * 5, minutesWithoutData(JUNE, "f1"));
+    }
+
+    @Test
     void dropoutsThatBeginInASensorsFirstHourAreMissingData() throws IOException, UsageException {
         probe("f1", i -> i < 3 * DAY ? null : dropouts(3 * DAY + 7, 5).apply(i));
         assertEquals(875, minutesWithoutData("--from 2025-06-03 --to 2025-06-10", "f1"));
