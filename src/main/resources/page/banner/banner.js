@@ -17,6 +17,8 @@ import {viewLink} from '../common/views.js';
 import {capital, clock, moment, zone} from '../common/units.js';
 
 const STEADY_MS = 30_000;
+/** A shorter outage, as when a phone changes its access point, shows only in the banner. */
+const BRIEF_OUTAGE_MS = 8000;
 const heard = new Map(); // id -> what that host said last, and when
 let shownAt = 0, shownRefusal = '';
 /** Says that the values are old, also where the banner has scrolled out of view. */
@@ -42,6 +44,7 @@ export function hostsOf(s, neighbours) {
 export function showGroup(s, hosts) {
   document.body.classList.remove('offline');
   offlineWarning?.remove();
+  offlineWarning = null;
   document.title = (board.alarms.length ? 'Alarm – ' : '') + titleOf(s.peer.group);
   say($('group'), titleOf(s.peer.group));
   say($('peer'), s.peer.id);
@@ -110,15 +113,22 @@ function showHealth({level, key, head, counts, subjects = '', remedy = '', senso
   say($('heard'), [key, ...notes.map(note => note.key ?? note.head)].join(' ')); // for screen readers: it changes only when something happens
 }
 
+/** Warns once per outage, so that a dismissed warning stays away. */
+function warnOfOldValues() {
+  const id = $('peer').textContent;
+  if (!id || isWall || now() - shownAt < BRIEF_OUTAGE_MS) return;
+  offlineWarning ??= showWarning(`The values are out of date, because ${id} does not answer.`);
+}
+
 /** The peer does not answer: what is shown stays, marked as old. @param refusal its words, if it has refused */
 export function showOffline(refusal) {
+  warnOfOldValues();
   if (document.body.classList.contains('offline') && (!refusal || refusal === shownRefusal)) return;
   shownRefusal = refusal;
   document.body.classList.add('offline');
   document.title = 'No answer – ' + $('group').textContent;
   say($('coverage'), '');
   const id = $('peer').textContent, alarm = isWall ? null : headline();
-  if (id && !isWall) offlineWarning = showWarning(`The values are out of date, because ${id} does not answer.`);
   showHealth({level: 'bad', key: `${id || 'This host'} does not answer.`,
     head: id ? `No current values: ${id} has not answered since ${isWall ? moment(shownAt, 0) : clock(shownAt)}.` : 'No values: this host does not answer.',
     subjects: alarm?.counts ? alarm.key : alarm?.head,

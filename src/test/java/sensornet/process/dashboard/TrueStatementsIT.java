@@ -106,6 +106,19 @@ class TrueStatementsIT {
     }
 
     @Test
+    void warningOfOldValuesSkipsABriefOutageAndEndsWithALongOne() {
+        String warnings = "document.querySelectorAll('#done .warning').length";
+        phone.evaluate("window.real = {now: Date.now, fetch, time: Date.now()}");
+        phone.evaluate("Date.now = () => real.time; fetch = () => Promise.reject(new TypeError('offline'))");
+        phone.awaitText("#head", "^No current values");
+        assertEquals(0L, phone.evaluate(warnings));
+        phone.evaluate("real.time += 60_000");
+        phone.awaitText("#done .warning", "^The values are out of date");
+        phone.evaluate("Date.now = real.now; fetch = real.fetch");
+        phone.await("the warning is gone", warnings + " === 0");
+    }
+
+    @Test
     void returningAlarmIsNotCalledSnoozedAndSaysWhenPeopleAreNotified() throws IOException {
         feedAt(Instant.now(), -14);
         phone.press("#alarms", "Snooze");
@@ -185,6 +198,19 @@ class TrueStatementsIT {
     }
 
     @Test
+    void suggestedLimitIsConfirmedInTheGroupsUnit() {
+        assertEquals(0, peers.ask(host, "set", "unit", "F").code());
+        for (int hours = 72; hours >= 0; hours--) {
+            feedAt("fridge", Instant.now().minus(Duration.ofHours(hours)), 4 + hours % 2);
+        }
+        phone.evaluate("location.reload()");
+        phone.awaitText("[data-sensor=fridge] .age", " s ago");
+        phone.press("[data-sensor=fridge]", "Set a limit");
+        phone.press("dialog", "Use this");
+        phone.awaitText("#done .confirmation", "^Alarm when fridge is below 3\\d °F or above 4\\d °F");
+    }
+
+    @Test
     void undoOfASecondSnoozeRestoresTheFirst() {
         assertEquals(0, peers.ask(host, "alarm", "snooze", "freezer", "8h", "--comment", "defrost", "--until-recovered").code());
         phone.awaitText(FREEZER + " .snoozed", "^defrost");
@@ -236,8 +262,12 @@ class TrueStatementsIT {
     }
 
     private void feedAt(Instant time, int temperature) {
+        feedAt("freezer", time, temperature);
+    }
+
+    private void feedAt(String sensor, Instant time, int temperature) {
         try {
-            host.feed(List.of("DATA|freezer|" + time + "|" + temperature + "||"));
+            host.feed(List.of("DATA|" + sensor + "|" + time + "|" + temperature + "||"));
         } catch (IOException e) {
             throw new AssertionError(e);
         }
