@@ -61,7 +61,8 @@ test('each of several sensors keeps its own readings at the edges', async ({mock
 
 test('a chart says why it is incomplete if the host cannot read an edge yet', async ({mock}) => {
   const readings = [[FROM, 12], [FROM + DAY, -20]];
-  serveSensors(mock, parts => [parts.points > 1 ? {id: 's', lines: {q: lineOf(readings, parts)}} : {id: 's', lines: {}, wait: 'not ready'}]);
+  const notReady = {id: 's', lines: {}, wait: 'not ready'};
+  serveSensors(mock, parts => [parts.points > 1 ? {id: 's', lines: {q: lineOf(readings, parts)}} : notReady]);
   assert.equal((await lines(['s'], ['q'], MONTH, 240)).wait, 'not ready');
 });
 
