@@ -7,8 +7,8 @@ const MINUTE = 60_000, DAY = 1440 * MINUTE;
 const FROM = Date.parse('2026-03-01T10:20:07Z'), TO = FROM + 30 * DAY, MONTH = {from: FROM, to: TO};
 
 /** Returns a line of /history for these pairs of time and value. Minima and maxima are omitted if they equal the means. */
-function lineOf(readings, {from, to, points}) {
-  const within = readings.filter(([time]) => time >= from && time < to);
+function lineOf(readings, {from, to, points, clip}) {
+  const within = readings.filter(([time]) => time >= clip.from && time < clip.to);
   const parts = Map.groupBy(within, ([time]) => Math.floor((time - from) * points / (to - from)));
   const each = reduce => [...parts.values()].map(part => reduce(...part.map(([, value]) => value)));
   const mean = each((...all) => all.reduce((a, b) => a + b) / all.length), min = each(Math.min), max = each(Math.max);
@@ -20,7 +20,8 @@ function serveSensors(mock, describe) {
   mock.method(globalThis, 'fetch', async url => {
     const query = new URL(url, 'http://localhost/').searchParams;
     const parts = {from: Date.parse(query.get('from')), to: Date.parse(query.get('to')), points: Number(query.get('points'))};
-    return Response.json({...parts, sensors: describe(parts)});
+    const clip = {from: Date.parse(query.get('clip_from') ?? query.get('from')), to: Date.parse(query.get('clip_to') ?? query.get('to'))};
+    return Response.json({...parts, sensors: describe({...parts, clip})});
   });
 }
 
@@ -59,11 +60,10 @@ test('each of several sensors keeps its own readings at the edges', async ({mock
   assert.deepEqual(Object.values(found.lines).map(({q}) => [q.least, q.greatest]), [[-20, -19], [4, 5]]);
 });
 
-test('a chart says why it is incomplete if the host cannot read an edge yet', async ({mock}) => {
-  const readings = [[FROM, 12], [FROM + DAY, -20]];
-  const notReady = {id: 's', lines: {}, wait: 'not ready'};
-  serveSensors(mock, parts => [parts.points > 1 ? {id: 's', lines: {q: lineOf(readings, parts)}} : notReady]);
-  assert.equal((await lines(['s'], ['q'], MONTH, 240)).wait, 'not ready');
+test('a chart takes one request', async ({mock}) => {
+  serve(mock, [[FROM, 12], [FROM + DAY, -20]]);
+  await lines(['s'], ['q'], MONTH, 240);
+  assert.equal(globalThis.fetch.mock.callCount(), 1);
 });
 
 test('a reading stays in its part while a live range moves on', async ({mock}) => {

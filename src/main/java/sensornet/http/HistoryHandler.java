@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -30,12 +31,14 @@ import sensornet.json.JsonWriter;
 import sensornet.payload.Ids;
 import sensornet.payload.QuantityNames;
 import sensornet.query.Selection;
+import sensornet.query.Selection.Span;
 import sensornet.query.SensorHistory;
 
 /**
  * {@code /history?sensor=ID&quantity=NAME&from=TIME&to=TIME&points=N}: the lines of a chart, for several sensors and quantities at
  * once. A line has only the parts that have values. Without {@code from}, it begins with the first reading of these sensors. With
  * {@code about}, each line also tells its meaning and its gaps. With {@code alone}, an id gives only its own rows, and not its whole sensor.
+ * {@code clip_from} and {@code clip_to} leave out the readings outside a period, without moving the parts.
  */
 final class HistoryHandler implements HttpHandler {
     /** A page of small charts asks for so many. */
@@ -56,9 +59,10 @@ final class HistoryHandler implements HttpHandler {
     private final LiveTimeline timelines;
     private final ToLongFunction<String> silenceLimits;
 
-    private record Wanted(List<String> sensors, Set<String> quantities, Long from, long to, int points, boolean about, boolean alone) {
+    private record Wanted(List<String> sensors, Set<String> quantities, Long from, long to, int points, boolean about, boolean alone,
+            Span clip) {
         static Wanted of(HttpExchange exchange) throws Query.Refused {
-            Query query = new Query(exchange, "sensor", "quantity", "from", "to", "points", "about", "alone");
+            Query query = new Query(exchange, "sensor", "quantity", "from", "to", "points", "about", "alone", "clip_from", "clip_to");
             List<String> sensors = query.all("sensor");
             QueryHandler.check(!sensors.isEmpty() && sensors.size() <= MOST_SENSORS && sensors.stream().allMatch(Ids::isId), query, "sensor",
                     "the id of a sensor, given at most " + MOST_SENSORS + " times");
@@ -72,7 +76,9 @@ final class HistoryHandler implements HttpHandler {
             Long to = QueryHandler.time(query, "to");
             long end = to == null ? System.currentTimeMillis() : to;
             QueryHandler.check(from == null || from < end, query, "from", "earlier than 'to'");
-            return new Wanted(sensors, quantities, from, end, (int) points, query.flag("about"), query.flag("alone"));
+            Span clip = new Span(Objects.requireNonNullElse(QueryHandler.time(query, "clip_from"), Long.MIN_VALUE),
+                    Objects.requireNonNullElse(QueryHandler.time(query, "clip_to"), Long.MAX_VALUE));
+            return new Wanted(sensors, quantities, from, end, (int) points, query.flag("about"), query.flag("alone"), clip);
         }
     }
 
@@ -103,7 +109,7 @@ final class HistoryHandler implements HttpHandler {
                 SensorLife life = timeline.sensor(sensor, from, wanted.to);
                 notes = life.notes().stream().filter(note -> note.touches(from, wanted.to)).toList();
                 Selection rows = wanted.alone ? life.selection().only(sensor) : life.selection();
-                history.askAll(rows, wanted.quantities, from, wanted.to, wanted.points, deadline)
+                history.askAll(rows.within(wanted.clip), wanted.quantities, from, wanted.to, wanted.points, deadline)
                         .forEach((quantity, parts) -> {
                             line(json.name(quantity).beginObject(), parts);
                             if (wanted.about) {

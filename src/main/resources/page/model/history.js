@@ -22,10 +22,10 @@ export function shownTimes(state) {
  *   each of the times; wait says why some lines are missing
  */
 export async function lines(sensors, quantities, {from, to}, points, isByProbe = () => false) {
-  const askParts = parts => askLines({quantity: quantities, about: 1, ...parts}, sensors.filter(id => !isByProbe(id)), sensors.filter(isByProbe));
   // Parts begin at multiples of their length: otherwise a reading would change its part, and a line its form, with each poll.
-  const answer = from === null || points === 1 ? await askParts(partsOf(from, to, points))
-    : await askWithin(askParts, {from, to}, 0, Math.max(LEAST_PART_MS, Math.ceil((to - from) / points)));
+  const parts = from === null || points === 1 ? partsOf(from, to, points)
+    : alignedParts({from, to}, 0, Math.max(LEAST_PART_MS, Math.ceil((to - from) / points)));
+  const answer = await askLines({quantity: quantities, about: 1, ...parts}, sensors.filter(id => !isByProbe(id)), sensors.filter(isByProbe));
   const part = (answer.to - answer.from) / answer.points;
   const isShown = note => Date.parse(note.from) < to && Date.parse(note.to) >= from;
   answer.sensors.forEach(({id, lines: own}) => Object.entries(own).forEach(([quantity, line]) => observe(id, quantity, line)));
@@ -41,33 +41,10 @@ export async function lines(sensors, quantities, {from, to}, points, isByProbe =
 /** Returns the parameters of /history for a period in equal parts. Without `from`, the period begins with the first reading. */
 const partsOf = (from, to, points) => ({...from !== null && {from: new Date(from).toISOString()}, to: new Date(to).toISOString(), points});
 
-/**
- * Asks for a period in parts of a fixed length, counted from `origin`. The first and last part can reach beyond the period, so they are
- * asked for again, without the readings outside it.
- */
-async function askWithin(askParts, {from, to}, origin, part) {
+/** Returns the parameters for parts of a fixed length, counted from `origin`. The outer parts can reach beyond the period, and are clipped. */
+function alignedParts({from, to}, origin, part) {
   const start = origin + Math.floor((from - origin) / part) * part, points = Math.ceil((to - start) / part);
-  const answer = await askParts(partsOf(start, start + points * part, points));
-  for (const place of new Set([0, points - 1])) {
-    const first = Math.max(from, start + place * part), end = Math.min(to, start + (place + 1) * part);
-    if (end - first === part) continue;
-    const edge = await askParts(partsOf(first, end, 1));
-    answer.sensors.forEach((sensor, i) => {
-      sensor.wait ||= edge.sensors[i].wait;
-      Object.entries(sensor.lines).forEach(([quantity, line]) => replacePart(line, place, edge.sensors[i].lines[quantity]));
-    });
-  }
-  return answer;
-}
-
-/** Replaces a line's first or last part with the only part of another line, which may be empty. */
-function replacePart(line, place, other = NO_LINE) {
-  const index = line.at.indexOf(place);
-  if (index < 0) return;
-  line.min ??= [...line.mean];
-  line.max ??= [...line.mean];
-  line.at.splice(index, 1, ...other.at.map(() => place));
-  for (const name of ['mean', 'min', 'max']) line[name].splice(index, 1, ...other[name] ?? other.mean);
+  return {...partsOf(start, start + points * part, points), clip_from: new Date(from).toISOString(), clip_to: new Date(to).toISOString()};
 }
 
 /** Whole sensors and single probes take a question each, and both answers must have the same parts. */
@@ -114,9 +91,9 @@ export function midnight(time, days = 0) {
  */
 export async function amounts(id, quantity, {from, to}, isDaily) {
   const origin = midnight(from, -1), part = HOUR_MS * Math.ceil((to - origin) / HOUR_MS / MOST_HOURS);
-  const askParts = parts => ask('history', {sensor: id, quantity, ...parts});
   async function lineOf(period) {
-    const answer = await askWithin(askParts, period, origin, part), [{lines: own, notes = []}] = answer.sensors;
+    const answer = await ask('history', {sensor: id, quantity, ...alignedParts(period, origin, part)});
+    const [{lines: own, notes = []}] = answer.sensors;
     const {at, mean, min = mean, max = mean} = own[quantity] ?? NO_LINE;
     return {at: at.map(place => answer.from + place * part), mean, min, max, notes};
   }

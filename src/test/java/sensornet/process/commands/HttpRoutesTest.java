@@ -119,6 +119,9 @@ class HttpRoutesTest {
                 peer.get("/history?sensor=attic&sensor=hall&sensor=none&quantity=temperature_c" + to));
         assertThat(peer.get("/history?sensor=attic&quantity=temperature_c&from=2026-01-01&to=2026-01-01T00:00:40Z&points=1"))
                 .contains("{\"count\":2,\"at\":[0],\"mean\":[20.2],\"min\":[20.1],\"max\":[20.3]}");
+        String onePart = "/history?sensor=attic&quantity=temperature_c&from=2026-01-01&to=2026-01-01T00:00:40Z&points=1";
+        assertThat(peer.get(onePart + "&clip_to=2026-01-01T00:00:05.500Z")).contains("{\"count\":1,\"at\":[0],\"mean\":[20.1]}");
+        assertThat(peer.get(onePart + "&clip_from=2026-01-01T00:00:05.500Z")).contains("{\"count\":1,\"at\":[0],\"mean\":[20.3]}");
     }
 
     @Test
