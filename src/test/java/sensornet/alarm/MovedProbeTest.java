@@ -121,6 +121,26 @@ class MovedProbeTest {
     }
 
     @Test
+    void undoingAMoveDuringAThawRestoresTheDelay() {
+        lab.reads("lab1-2", 0);
+        lab.group.run(20 * MINUTE);
+        lab.care(desk -> desk.name("Vaccines", "Sera", id -> true));
+        lab.group.run(MINUTE);
+        lab.name("Sera", "Vaccines");
+        assertEquals(List.of("lab1-2"), lab.raisedWithin(11 * MINUTE));
+    }
+
+    @Test
+    void correctingTheNameAfterAMoveDoesNotMakeEarlierReadingsCount() {
+        monitorTheFridge();
+        lab.care(desk -> desk.name("Fridge", "Stor", id -> true));
+        lab.name("Stor", "Store");
+        lab.edit(FRIDGE_RULE, "Store above -15 for 30m");
+        assertEquals(List.of(), lab.raisedWithin(28 * MINUTE));
+        assertEquals(List.of("lab1-3"), lab.raisedWithin(4 * MINUTE));
+    }
+
+    @Test
     void unnamedProbeWithARuleForItsIdCountsAsAnotherSensor() {
         lab.add("lab1-3 outside 2..8");
         lab.group.run(40 * MINUTE);
