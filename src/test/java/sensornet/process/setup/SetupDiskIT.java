@@ -26,7 +26,7 @@ class SetupDiskIT extends SetupSite {
     void rollbackWorksOnAFullDisk(String change) throws IOException {
         try (SmallDisk disk = new SmallDisk(etc.resolveSibling("etc-full"))) {
             install("full");
-            firstSetup("");
+            firstSetup("--force"); // The small disk is in memory, which setup asks about.
             Files.createFile(Files.createDirectories(etc.resolve("data/full")).resolve("journal"));
             String before = Files.readString(etc.resolve("peer.env"));
             Commands.run("chown", "nobody", etc.resolve("peer.env").toString());

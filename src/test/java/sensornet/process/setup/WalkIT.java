@@ -153,7 +153,7 @@ class WalkIT extends WalkSite {
     }
 
     private void abortAChangeAndThenChangeLimits(Lan lan) throws IOException {
-        String before = Files.readString(etc(1).resolve("peer.env")) + Files.readString(etc(1).resolve("calls"));
+        String before = optionsAndServiceChanges();
         try (TerminalSession setup = terminal(lan, 1, "setup")) {
             setup.answer("want to do", "1").answer("Sensors to record", "mock")
                     .answer("Sensor name", TerminalSession.CTRL_C).awaitExit(130);
@@ -163,7 +163,12 @@ class WalkIT extends WalkSite {
                     .answer("Freezer 3 too?", "").answer("Sensor name", "").answer("Alarm limit", "above -10 for 1s")
                     .answer("Remove the older rule '\"Freezer 2\" above -15 for 20m'", "yes").await("Removed").awaitExit(0);
         }
-        assertEquals(before, Files.readString(etc(1).resolve("peer.env")) + Files.readString(etc(1).resolve("calls")));
+        assertEquals(before, optionsAndServiceChanges());
+    }
+
+    /** Omits {@code systemctl show}, which changes nothing. */
+    private String optionsAndServiceChanges() throws IOException {
+        return Files.readString(etc(1).resolve("peer.env")) + Files.readString(etc(1).resolve("calls")).replaceAll("(?m)^show .*\\n", "");
     }
 
     private void takeOverDefrostAndRetire(Lan lan) throws IOException {
