@@ -144,7 +144,7 @@ class OneIdTwoProbesIT {
             phone.screenshot(Path.of("target", "screenshots", "split.png"));
             phone.press(".tile", "⋯");
             phone.press("dialog", "Rename");
-            phone.press("dialog", "Rename");
+            phone.press("dialog[open] form", "Rename");
             awaitNoFinding(port.peer(), "probe_split");
             assertThat(PeerHttp.get(port.peer(), "/catalog")).contains("freezer-b2");
         }

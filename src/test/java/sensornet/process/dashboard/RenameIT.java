@@ -143,6 +143,7 @@ class RenameIT {
 
     @Test
     void undoOfAMergeRestoresTheLimitThatItRemoved() {
+        command("alarm", "add", "\"Freezer 1\" below -30");
         command("alarm", "add", "\"Freezer 2\" below -25");
         rename("p2", "Freezer 1");
         phone.press("dialog", "Yes");
