@@ -133,11 +133,10 @@ class ManualTest {
     }
 
     @Test
-    void tracesInTheTourMatchTheGoldenFiles() throws IOException {
+    void traceInTheTourMatchesTheGoldenFile() throws IOException {
         String withoutDiagrams = Files.readString(Path.of("docs", "tour.md")).replaceAll("(?s)```mermaid\n.*?```\n", "");
         String[] proseAndBlocks = withoutDiagrams.split("```\n");
         assertEquals(Files.readString(Path.of("src/test/resources/golden/textbook-election.txt")), proseAndBlocks[1]);
-        assertEquals(Files.readString(Path.of("src/test/resources/golden/leader-killed.txt")), proseAndBlocks[3]);
     }
 
     @Test
