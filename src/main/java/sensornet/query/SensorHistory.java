@@ -51,6 +51,9 @@ public final class SensorHistory implements AutoCloseable {
     private static final int REST = 50;
     /** Rows whose numbers are this close were recorded at about the same time. */
     private static final int SAME_TIME_ROWS = 10_000;
+    /** A row's date is confirmed if the row that comes this many rows later in its file is dated within {@link #CONFIRMING_MS} of it. */
+    private static final int CONFIRMING_ROWS = 3;
+    private static final long CONFIRMING_MS = 183 * 86_400_000L;
 
     /**
      * @param from milliseconds since 1970; null: from the first reading on
@@ -246,10 +249,12 @@ public final class SensorHistory implements AutoCloseable {
 
     /**
      * Returns the time up to which rows have expired, or {@link Long#MAX_VALUE} if no rows are left. That is the time of the row with the
-     * lowest number, unless its date is impossible, or the other sensors that recorded then show that its clock was ahead.
+     * lowest number, unless its date is impossible, or the other sensors that recorded then show that its clock was ahead. A few stray
+     * rows with a wrong year are ignored too.
      */
     public long beginning(long now) throws IOException {
         NavigableMap<Long, Long> firstRows = new TreeMap<>();
+        NavigableMap<Long, Long> confirmed = new TreeMap<>();
         boolean hasRows = false;
         for (String sensor : new CsvReadings(this).sensors()) {
             try (CsvBlocks csv = open(sensor, RowMask.NONE)) {
@@ -259,6 +264,7 @@ public final class SensorHistory implements AutoCloseable {
                 hasRows |= !rows.isEmpty();
                 rows.values().removeIf(time -> time < ValidityPeriod.EARLIEST_MS || time > now);
                 Optional.ofNullable(rows.firstEntry()).ifPresent(first -> firstRows.put(first.getKey(), first.getValue()));
+                firstConfirmed(List.copyOf(rows.entrySet())).ifPresent(first -> confirmed.put(first.getKey(), first.getValue()));
             } catch (NoSuchFileException e) {
                 LOG.trace("the last rows of {} have just expired", sensor);
             }
@@ -266,8 +272,22 @@ public final class SensorHistory implements AutoCloseable {
         if (firstRows.isEmpty()) {
             return hasRows ? ValidityPeriod.EARLIEST_MS : Long.MAX_VALUE;
         }
+        if (!confirmed.isEmpty()) {
+            firstRows.values().removeIf(time -> Math.abs(time - confirmed.firstEntry().getValue()) > CONFIRMING_MS);
+            firstRows.putAll(confirmed);
+        }
         List<Long> times = firstRows.headMap(firstRows.firstKey() + SAME_TIME_ROWS).values().stream().sorted().toList();
         return Math.min(firstRows.firstEntry().getValue(), times.get((times.size() - 1) / 2));
+    }
+
+    /** @param rows the sequence number and time of each row, in the file's order */
+    private static Optional<Map.Entry<Long, Long>> firstConfirmed(List<Map.Entry<Long, Long>> rows) {
+        for (int i = 0; i + CONFIRMING_ROWS < rows.size(); i++) {
+            if (Math.abs(rows.get(i + CONFIRMING_ROWS).getValue() - rows.get(i).getValue()) <= CONFIRMING_MS) {
+                return Optional.of(rows.get(i));
+            }
+        }
+        return Optional.empty();
     }
 
     /** The rows of that sensor which no answer includes. */

@@ -19,6 +19,8 @@ final class Dropouts {
     private long steadyMs;
     private SilenceLimit lastExceeded;
     private int tolerated;
+    /** The longest pause that a pair's probes can bridge. Their own limits adapt too, so this never grows during a series. */
+    private long pairLimitMs;
     private long seriesEnd = Long.MIN_VALUE;
 
     /** Returns the limit for a pause that begins at {@code time}, without any increase that the current series has caused. */
@@ -30,11 +32,14 @@ final class Dropouts {
     /**
      * Accepts the next pause, and returns whether it is a dropout.
      *
-     * @param learned the silence limit at the start of the pause, without the terms of any rule
+     * @param estimate the silence limit at the start of the pause, without the terms of any rule
+     * @param onScheduleMs how long into the pause a probe of a pair stays within its own limit, or 0 if there is no pair
      * @param pauses this pause and its neighbours, as for {@link Gaps#isGap}
      */
-    boolean take(long time, SilenceLimit learned, IntToLongFunction pauses, int before, int after) {
+    boolean take(long time, SilenceLimit estimate, long onScheduleMs, IntToLongFunction pauses, int before, int after) {
         long length = pauses.applyAsLong(0);
+        // The first reading has no interval before it, so the one after the pause stands in.
+        SilenceLimit learned = estimate.isKnown() || after == 0 ? estimate : limitOf(pauses.applyAsLong(1));
         boolean isSilence = length > learned.millis();
         if (steadyMs <= SilenceLimit.LONG_MS && isSilence && learned.isKnown()) {
             steadyMs = longestSteadyMs(learned, pauses, after);
@@ -52,8 +57,15 @@ final class Dropouts {
         // A single silence starts no lasting series, because a new radio sensor has one before its routine gaps are learned.
         boolean isRepeatedSilence = isSilence && time <= seriesEnd;
         long nextWithinMs = isRepeatedSilence ? ADAPTED_MS : Math.min(length, SilenceLimit.LONG_MS);
+        pairLimitMs = time <= seriesEnd ? Math.min(pairLimitMs, onScheduleMs) : onScheduleMs;
         seriesEnd = Math.max(seriesEnd, time + length + nextWithinMs);
-        return true;
+        return length > pairLimitMs;
+    }
+
+    private static SilenceLimit limitOf(long intervalMs) {
+        IntervalEstimator estimator = new IntervalEstimator();
+        estimator.pause(intervalMs, 0);
+        return estimator.limit();
     }
 
     /** Returns the longest time after the pause in which the sensor keeps to this limit. */

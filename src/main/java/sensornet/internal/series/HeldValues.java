@@ -52,11 +52,17 @@ public final class HeldValues {
         }
 
         /**
-         * Returns whether either probe of a pair is still on schedule at {@code end}. If one of two alternating probes stops, the time
+         * Returns how long after this reading either probe of a pair is still on schedule. If one of two alternating probes stops, the time
          * between readings doubles. That is not a gap while the other probe reports on time.
          */
-        private boolean hasActiveProbeUpTo(long end) {
-            return !standing.isEmpty() && standing.stream().anyMatch(each -> each.countsUpTo(end));
+        private long onScheduleMs() {
+            long longest = 0;
+            for (Standing each : standing) {
+                if (each.countsUpTo(time)) {
+                    longest = Math.max(longest, each.until() - time);
+                }
+            }
+            return longest;
         }
 
         /** Returns how long the sensor could be silent after this reading without raising an alarm. */
@@ -190,9 +196,13 @@ public final class HeldValues {
         SilenceLimit learned = estimator.limit();
         SilenceLimit limit = learned.under(terms.apply(held.time));
         boolean standsOut = Gaps.isGap(pauses, before, after);
-        held.silenceLimitMs = (standsOut ? learned : dropouts.unadapted(held.time, learned)).under(limit.terms()).millis();
-        boolean isDropout = dropouts.take(held.time, learned, pauses, before, after);
-        boolean missedThree = taken == 1 || ((standsOut || isDropout) && !held.hasActiveProbeUpTo(next));
+        SilenceLimit unadapted = dropouts.unadapted(held.time, learned);
+        held.silenceLimitMs = (standsOut ? learned : unadapted).under(limit.terms()).millis();
+        boolean isDropout = dropouts.take(held.time, learned, held.onScheduleMs(), pauses, before, after);
+        boolean missedThree = taken == 1 || isDropout || (standsOut && length > held.onScheduleMs());
+        if (isDropout) {
+            forgetIntervalBeyond(unadapted);
+        }
         if (missedThree && isIntervalOfSlowerPace(pauses, before, after)) {
             interval = pause(-1);
         }
@@ -232,6 +242,13 @@ public final class HeldValues {
         }
         boolean isOlderThanNeighbours = sinceInterval >= at(passed).time - at(passed - before).time;
         return (isOlderThanNeighbours && interval >= pauses.applyAsLong(0)) || Gaps.isBesideSlowerPace(pauses, before, after);
+    }
+
+    /** A new sensor's first dropout may have passed as its interval, which must not cover the later ones. */
+    private void forgetIntervalBeyond(SilenceLimit limit) {
+        if (interval > limit.millis()) {
+            interval = limit.usualMs();
+        }
     }
 
     private void learnInterval(long length) {

@@ -94,9 +94,10 @@ class ReportEdgesTest {
         assertEquals((63 - 7) * 5, minutesWithoutData(JUNE, "f1"));
     }
 
-    @Test
-    void dropoutsThatBeginInASensorsFirstHourAreMissingData() throws IOException, UsageException {
-        probe("f1", i -> i < 3 * DAY ? null : dropouts(3 * DAY + 7, 5).apply(i));
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 7})
+    void dropoutsThatBeginInASensorsFirstHourAreMissingData(int readingsBefore) throws IOException, UsageException {
+        probe("f1", i -> i < 3 * DAY ? null : dropouts(3 * DAY + readingsBefore, 5).apply(i));
         assertEquals(875, minutesWithoutData("--from 2025-06-03 --to 2025-06-10", "f1"));
     }
 
@@ -113,8 +114,16 @@ class ReportEdgesTest {
             record.add(id, id.endsWith("a") ? "2025-05-31T00:00:00Z" : "2025-05-31T00:02:30Z", STEP, 32 * DAY,
                     id.equals("one-b") ? i -> "-20" : dropouts(3 * DAY, 5));
         }
-        assertThat(minutesWithoutData(JUNE, "f-both")).as("at least the three that raise an alarm").isBetween(3 * 175.0, 5 * 175.0);
+        assertEquals(875, minutesWithoutData(JUNE, "f-both"));
         assertEquals(0, minutesWithoutData(JUNE, "f-one"));
+    }
+
+    @Test
+    void slowProbeOfAPairLeavesNoGapsAfterTheFastProbeHasFailed() throws IOException, UsageException {
+        List.of("fast", "slow").forEach(id -> record.change(BEFORE, "anna", Edit.put("name", id, Map.of("name", "f1"))));
+        probe("fast", i -> i < 3 * DAY ? "-20" : null);
+        record.add("slow", "2025-05-31T00:02:30Z", Duration.ofHours(2), 32 * 12, i -> "-20");
+        assertEquals(0, minutesWithoutData(JUNE, "f1"));
     }
 
     @Test
@@ -227,7 +236,7 @@ class ReportEdgesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2026, 1", "2099, 1", "2099, 3000", "1970, 1", "2000, 3000"})
+    @CsvSource({"2026, 1", "2099, 1", "2099, 3000", "1970, 1", "2000, 3000", "2024, 1", "2024, 3"})
     void oldestRowWithAWrongYearDoesNotDateTheExpiry(int year, int rows) throws IOException, UsageException {
         record.add("wrong", year + "-01-10T00:00:00Z", STEP, rows, i -> "20");
         record.add("f1", "2025-06-10T00:00:00Z", STEP, 22 * DAY, i -> "-20");
@@ -236,10 +245,28 @@ class ReportEdgesTest {
         assertThat(report(JUNE + " --sensor f1 --format csv").lines().filter(row -> row.contains("have expired"))).hasSize(9);
     }
 
-    @Test
-    void onlySensorsOldestRowInTheFutureDoesNotDateTheExpiry() throws IOException, UsageException {
-        record.add("f1", "2099-01-10T00:00:00Z", "-20");
+    @ParameterizedTest
+    @ValueSource(ints = {2024, 2026, 2099})
+    void onlySensorsOldestRowWithAWrongYearDoesNotDateTheExpiry(int year) throws IOException, UsageException {
+        record.add("f1", year + "-01-10T00:00:00Z", "-20");
         record.add("f1", "2025-06-10T00:00:00Z", STEP, 22 * DAY, i -> "-20");
+        record.expired = 1;
+        assertThat(report(JUNE)).contains("Readings before 10 Jun 2025 00:00 have expired.");
+    }
+
+    @Test
+    void secondSensorsRowDatedAYearBackDoesNotHideTheExpiry() throws IOException, UsageException {
+        record.add("f1", "2025-06-10T00:00:00Z", STEP, 22 * DAY, i -> "-20");
+        record.add("f2", "2024-06-10T00:00:00Z", "-20");
+        record.add("f2", "2025-06-10T00:05:00Z", STEP, 22 * DAY, i -> "-20");
+        record.expired = 1;
+        assertThat(report(JUNE)).contains("Readings before 10 Jun 2025 00:00 have expired.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "7, 5", "30, 5"})
+    void sensorWithFewOrRareReadingsStillDatesTheExpiry(int daysApart, int rows) throws IOException, UsageException {
+        record.add("f1", "2025-06-10T00:00:00Z", Duration.ofDays(daysApart), rows, i -> "-20");
         record.expired = 1;
         assertThat(report(JUNE)).contains("Readings before 10 Jun 2025 00:00 have expired.");
     }

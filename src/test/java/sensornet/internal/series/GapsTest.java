@@ -61,6 +61,12 @@ class GapsTest {
         assertEquals(count * (minutes - 1), minutesWithoutData(s -> s % 60 == 0 && !isLost.test(s)));
     }
 
+    /** The steady hour is too far ahead to show that the first two pauses are dropouts. */
+    @Test
+    void pauseThatPassedAsANewSensorsIntervalDoesNotCoverItsLaterDropouts() {
+        assertEquals(3 * 179, minutesWithoutData(s -> s % 60 == 0 && (s >= 5 * 12_600 || s % 12_600 <= 1_800)));
+    }
+
     @Test
     void deviceThatSleepsForHoursFromTheStartHasNoGaps() {
         assertEquals(0, minutesWithoutData(s -> s % 300 == 0 && s % 10_800 <= 2_700));
