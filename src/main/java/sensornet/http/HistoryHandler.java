@@ -106,7 +106,7 @@ final class HistoryHandler implements HttpHandler {
             String wait = null;
             List<Note> notes = List.of();
             try {
-                SensorLife life = timeline.sensor(sensor, from, wanted.to);
+                SensorLife life = timeline.sensor(sensor); // A chart carries today's name, so it must not show a former sensor.
                 notes = life.notes().stream().filter(note -> note.touches(from, wanted.to)).toList();
                 Selection rows = wanted.alone ? life.selection().only(sensor) : life.selection();
                 history.askAll(rows.within(wanted.clip), wanted.quantities, from, wanted.to, wanted.points, deadline)

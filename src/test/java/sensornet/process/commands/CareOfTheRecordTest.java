@@ -85,6 +85,16 @@ class CareOfTheRecordTest {
         assertEquals("2 peer: there is no sensor 'freezer 1': did you mean 'Freezer <1>'? Try --help", run("name", "freezer 1", "x"));
     }
 
+    @Test
+    void chartOfAMovedProbeOmitsItsFormerSensorsReadingsEvenIfTheRangeEndsBeforeTheMove() {
+        run("name", "old", "Freezer 3");
+        assertThat(peer.get("/history?sensor=old" + DAY)).contains("\"count\":2");
+        assertThat(run("name", "Freezer 3", "Freezer 9", "--from-now")).startsWith("0 ");
+        assertThat(peer.get("/history?sensor=old" + DAY)).startsWith("200 ").doesNotContain("\"count\":2");
+        assertThat(peer.get("/history?alone&sensor=old" + DAY)).startsWith("200 ").doesNotContain("\"count\":2");
+        assertThat(peer.get("/query?sensor=old" + DAY)).as("a program still finds them by the id").contains("\"count\":2");
+    }
+
     private String placeOf(String sensor) {
         return peer.get("/sensors?match=" + sensor).replaceFirst("(?s).*\"place\":\"?([^\",]*).*", "$1");
     }

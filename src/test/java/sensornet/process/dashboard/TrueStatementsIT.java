@@ -66,6 +66,17 @@ class TrueStatementsIT {
     }
 
     @Test
+    void movedProbeShowsNoFiguresOfItsFormerFreezer() {
+        assertEquals(0, peers.ask(host, "name", "freezer", "Freezer 3").code());
+        Instant to = Instant.now().minus(Duration.ofDays(7));
+        phone.evaluate("import('./common/state.js').then(state => state.go('sensor', {sensor: 'freezer', from: %d, to: %d}))"
+                .formatted(to.minus(Duration.ofDays(2)).toEpochMilli(), to.toEpochMilli()));
+        phone.awaitText(".stats", "Maximum-20.0");
+        assertEquals(0, peers.ask(host, "name", "Freezer 3", "Freezer 9", "--from-now").code());
+        phone.await("no figures are shown", "![...document.querySelectorAll('.stats, .legend small')].some(e => /-20/.test(e.innerText))");
+    }
+
+    @Test
     void downloadDialogNamesBothDays() throws IOException {
         showAWeek();
         phone.press("#chart-menu", "Download a table");
