@@ -31,7 +31,6 @@ final class HomeAssistant {
     private final Map<String, Device> devices = BoundedMap.of(StateTopics.MOST_SENSORS);
     private final Supplier<Catalog> source;
     private final Predicate<String> isRetired;
-    private final Overlaps overlaps = new Overlaps();
     private Catalog catalog = Catalog.EMPTY;
 
     /**
@@ -78,7 +77,9 @@ final class HomeAssistant {
             for (String probe : catalog.ids(id)) {
                 boolean isMain = probe.equals(device.id());
                 boolean isSecond = reporting.indexOf(probe) > 0;
-                boolean isOfPair = overlaps.update(device.id() + "/" + probe + "/" + quantity, isSecond, now) && !isRetired.test(probe);
+                SensorState state = states.apply(probe);
+                LatestValue value = state == null ? null : state.quantities().get(quantity);
+                boolean isOfPair = value != null && value.overlaps().update(device.id(), isSecond, now) && !isRetired.test(probe);
                 if (device.isHidden() || !isMain && !isOfPair) {
                     remove(probe, quantity, messages);
                 } else if (changed && !isMain && probe.equals(id)) {

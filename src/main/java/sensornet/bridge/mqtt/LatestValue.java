@@ -16,6 +16,7 @@ final class LatestValue {
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     private final ValueLifetime lifetime;
+    private final Overlaps overlaps = new Overlaps();
     private String value;
     private long time;
     /** The last accepted timestamp that was not in the future. A new {@link #clock} starts from it, since {@link #time} may be wrong. */
@@ -38,7 +39,7 @@ final class LatestValue {
      * @throws IllegalArgumentException if the saved state is not in the format that {@link #memo} writes
      */
     LatestValue(String value, String memo) {
-        if (!memo.matches("-?\\d{1,16} (-|-?\\d{1,16}) \\d{1,9} -?\\d{1,16}")) {
+        if (!memo.matches("-?\\d{1,16} (-|-?\\d{1,16}) \\d{1,9} -?\\d{1,16}( \\w{8} \\d{1,16} \\d{1,16})?")) {
             throw new IllegalArgumentException("not the times of a value: " + memo);
         }
         String[] fields = memo.split(" ");
@@ -46,11 +47,15 @@ final class LatestValue {
         this.time = Long.parseLong(fields[0]);
         this.plausibleTime = fields[1].equals("-") ? NEVER : Long.parseLong(fields[1]);
         this.lifetime = new ValueLifetime(Long.parseLong(fields[2]), Long.parseLong(fields[3]), time);
+        if (fields.length > 4) {
+            overlaps.restore(fields[4], Long.parseLong(fields[5]), Long.parseLong(fields[6]));
+        }
     }
 
     /** Serializes the timing state, which the next bridge needs along with the value in order to take over. */
     String memo() {
-        return time + " " + (plausibleTime == NEVER ? "-" : plausibleTime) + " " + lifetime.learned() + " " + lifetime.observedSince();
+        return time + " " + (plausibleTime == NEVER ? "-" : plausibleTime) + " " + lifetime.learned() + " " + lifetime.observedSince()
+                + overlaps.memo();
     }
 
     /**
@@ -89,6 +94,10 @@ final class LatestValue {
 
     long time() {
         return time;
+    }
+
+    Overlaps overlaps() {
+        return overlaps;
     }
 
     long lifetime() {

@@ -1,29 +1,42 @@
 package sensornet.bridge.mqtt;
 
-import java.util.Map;
-import sensornet.base.BoundedMap;
+import sensornet.base.Checksum;
 
 /**
- * Decides how long a pair's second probe has an entity of its own. After a short overlap, as in a replacement, the entity ends with the
- * overlap. An established pair keeps it through an outage of either probe, so that users' automations stay valid. Not thread-safe.
+ * Decides how long a pair's second probe has an entity of its own for one quantity. After a short overlap, as in a replacement, the entity
+ * ends with the overlap. An established pair keeps it through an outage of either probe, so that users' automations stay valid. Not
+ * thread-safe.
  */
 final class Overlaps {
     private static final long ESTABLISHED_MS = 3_600_000;
     private static final long LONGEST_OUTAGE_MS = 24 * ESTABLISHED_MS;
 
-    private final Map<String, Overlap> overlaps = BoundedMap.of(StateTopics.MOST_SENSORS);
+    /** Null unless the probe has an entity of its own. */
+    private Overlap last;
 
-    private record Overlap(long from, long to) {
+    /** @param pair a checksum of the sensor's first id, since a probe that moves to another sensor begins a new overlap */
+    private record Overlap(String pair, long from, long to) {
     }
 
-    /** Notes whether the entity's probe currently reports alongside an earlier probe, and returns whether the entity is needed. */
-    boolean update(String entity, boolean isSecond, long now) {
-        Overlap last = overlaps.get(entity);
-        if (isSecond) {
-            overlaps.put(entity, new Overlap(last == null ? now : last.from(), now));
-        } else if (last != null && (last.to() - last.from() < ESTABLISHED_MS || now - last.to() > LONGEST_OUTAGE_MS)) {
-            overlaps.remove(entity);
+    /** Notes whether the probe currently reports alongside an earlier probe of the device, and returns whether its entity is needed. */
+    boolean update(String device, boolean isSecond, long now) {
+        if (last != null && !last.pair().equals(Checksum.of(device))) {
+            last = null;
         }
-        return overlaps.containsKey(entity);
+        if (isSecond) {
+            last = last == null ? new Overlap(Checksum.of(device), now, now) : new Overlap(last.pair(), last.from(), now);
+        } else if (last != null && (last.to() - last.from() < ESTABLISHED_MS || now - last.to() > LONGEST_OUTAGE_MS)) {
+            last = null;
+        }
+        return last != null;
+    }
+
+    /** Returns the fields that {@link #restore} takes, each after a space, or nothing if there is no overlap. */
+    String memo() {
+        return last == null ? "" : " " + last.pair() + " " + last.from() + " " + last.to();
+    }
+
+    void restore(String pair, long from, long to) {
+        last = new Overlap(pair, from, to);
     }
 }

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.bridge.TargetFailure;
 import sensornet.catalog.Catalog;
 import sensornet.feed.TestRecord;
@@ -19,7 +21,7 @@ class ProbePairTest {
     private static final Topics TOPICS = new Topics("t");
     private static final long MINUTE = 60_000;
 
-    private final Catalog catalog = new Catalog(new TreeMap<>(Map.of("a", "Freezer", "b", "Freezer", "c", "Freezer")), List.of(),
+    private Catalog catalog = new Catalog(new TreeMap<>(Map.of("a", "Freezer", "b", "Freezer", "c", "Freezer")), List.of(),
             List.of());
     private final List<Publication> sent = new ArrayList<>();
     private final Map<String, Publication> retained = new HashMap<>();
@@ -101,6 +103,29 @@ class ProbePairTest {
         assertEquals(List.of("a", "b"), entities());
         report(2 * 60, "b");
         assertEquals(List.of("a"), entities());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, 0", "a, 10", "b, 0", "b, 10"})
+    void establishedPairKeepsItsSecondEntityIfABridgeRestartsBeforeOrDuringAnOutage(String remaining, int minutesBeforeRestart)
+            throws TargetFailure {
+        report(90, "a", "b");
+        report(minutesBeforeRestart, remaining);
+        states = bridge();
+        report(23 * 60, remaining);
+        assertEquals(List.of("a", "b"), entities());
+        report(2 * 60, remaining);
+        assertEquals(List.of("a"), entities());
+    }
+
+    @Test
+    void secondProbeThatMovesToAnotherSensorAsAReplacementLeavesNoSpareEntity() throws TargetFailure {
+        report(5, "b");
+        report(90, "a", "c");
+        catalog = new Catalog(new TreeMap<>(Map.of("a", "Freezer", "b", "Fridge", "c", "Fridge")), List.of(), List.of());
+        states = bridge();
+        report(5, "a", "c");
+        assertEquals(List.of("a", "b"), entities());
     }
 
     @Test
