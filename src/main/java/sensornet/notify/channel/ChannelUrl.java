@@ -2,12 +2,10 @@ package sensornet.notify.channel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.hc.core5.net.PercentCodec;
 import sensornet.alarm.Notice;
 import sensornet.base.text.UserText;
 
@@ -30,6 +29,8 @@ import sensornet.base.text.UserText;
 final class ChannelUrl {
     private static final String ESCAPES = "in a password, write / as %2F, ? as %3F, & as %26 and % as %25";
     private static final Pattern SERVER = Pattern.compile("(\\[[0-9A-Fa-f:.]{2,45}]|[A-Za-z0-9._-]{1,253})(?::(\\d{1,5}))?");
+    /** Only escapes go to the library, which would garble unescaped letters, and miss an escape that follows a lone percent sign. */
+    private static final Pattern ENCODED = Pattern.compile("(?:%\\p{XDigit}{2})++");
     /** Apprise parameters that only affect appearance or timing. They are ignored, so that a URL copied from Apprise still works. */
     private static final Set<String> IGNORED = Set.of("format", "overflow", "image", "emojis", "rto", "cto", "store", "avatar_url",
             "preview", "detect", "mdv", "content", "tz", "footer", "footer_logo", "timestamp", "blocks", "avatar", "fields", "wrap", "tts",
@@ -199,17 +200,7 @@ final class ChannelUrl {
 
     /** Decodes percent escapes. It keeps a plus sign, which email addresses may contain, and a percent sign that begins no escape. */
     static String decode(String text) {
-        byte[] bytes = text.getBytes(UTF_8);
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        for (int i = 0; i < bytes.length; i++) {
-            if (bytes[i] == '%' && i + 2 < bytes.length && HexFormat.isHexDigit(bytes[i + 1]) && HexFormat.isHexDigit(bytes[i + 2])) {
-                out.write(HexFormat.fromHexDigit(bytes[i + 1]) * 16 + HexFormat.fromHexDigit(bytes[i + 2]));
-                i += 2;
-            } else {
-                out.write(bytes[i]);
-            }
-        }
-        String decoded = out.toString(UTF_8);
+        String decoded = ENCODED.matcher(text).replaceAll(escapes -> Matcher.quoteReplacement(PercentCodec.decode(escapes.group(), UTF_8)));
         require(decoded.chars().noneMatch(Character::isISOControl), "contains an escaped control character; " + ESCAPES);
         return decoded;
     }
