@@ -2,13 +2,16 @@ package sensornet.cli;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.charset.MalformedInputException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.commons.io.input.BOMInputStream;
 
 /**
  * Reads a file with options, {@code @FILE}: words as on the command line, with quotes around blanks and comments after #. Such a file
@@ -39,10 +42,10 @@ public final class ArgumentFile {
             return; // files that name each other
         }
         Path file = PathText.of("the argument file " + name + from, name);
-        try (BufferedReader reader = Files.newBufferedReader(file)) {
+        // Windows' editors put a byte order mark in front.
+        try (InputStream bytes = BOMInputStream.builder().setPath(file).get();
+             BufferedReader reader = new BufferedReader(new InputStreamReader(bytes, StandardCharsets.UTF_8.newDecoder()))) {
             String line = reader.readLine();
-            // Windows' editors put a byte order mark in front.
-            line = line != null && line.startsWith("\uFEFF") ? line.substring(1) : line;
             for (int number = 1; line != null; number++) {
                 String place = "@" + name + ":" + number;
                 for (String word : words(line, place)) {

@@ -41,8 +41,9 @@ class GroupKeyTest {
         assertThrows(FileAlreadyExistsException.class, () -> GroupKey.random().write(file));
         assertEquals(key.line(), GroupKey.read(file).get(0).line());
         for (byte[] saved : List.of(("\ufeff " + key.line() + " \r\n\r\n").getBytes(StandardCharsets.UTF_8),
-                ("\ufeff" + key.line()).getBytes(StandardCharsets.UTF_16LE))) {
+                ("\ufeff" + key.line()).getBytes(StandardCharsets.UTF_16LE), key.line().getBytes(StandardCharsets.UTF_16))) {
             assertEquals(key.line(), GroupKey.read(Files.write(file, saved)).get(0).line());
+            assertEquals(key.line(), SecretFiles.line("token-file", file));
         }
     }
 

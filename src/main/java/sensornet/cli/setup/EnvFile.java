@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.io.ByteOrderMark;
 
 /**
  * A file of {@code NAME=VALUE} lines, read as systemd reads an {@code EnvironmentFile}. Immutable. A change keeps every other byte, in
@@ -107,7 +108,7 @@ final class EnvFile {
         if (name.startsWith("export ")) {
             return "remove the word export";
         }
-        if (ignoredLine.startsWith("\u00ef\u00bb\u00bf")) {
+        if (ignoredLine.startsWith(new String(ByteOrderMark.UTF_8.getBytes(), StandardCharsets.ISO_8859_1))) {
             return "save the file without a byte order mark";
         }
         return "write NAME=VALUE";
