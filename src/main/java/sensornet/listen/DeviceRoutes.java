@@ -1,6 +1,8 @@
 package sensornet.listen;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -45,6 +47,7 @@ final class DeviceRoutes {
             "m", TimeUnit.MINUTES, "h", TimeUnit.HOURS);
 
     private final ListenSettings settings;
+    private final Charset encoding;
     private final UploadParser parser;
     private final UploadQueue queue;
     private final Duration timeout;
@@ -57,6 +60,7 @@ final class DeviceRoutes {
     /** @param timeout how long a request waits for a group that commits nothing */
     DeviceRoutes(ListenSettings settings, UploadParser parser, UploadQueue queue, Duration timeout, Counters counters) {
         this.settings = settings;
+        this.encoding = settings.options().encoding(settings.sensor());
         this.parser = parser;
         this.queue = queue;
         this.timeout = timeout;
@@ -78,7 +82,7 @@ final class DeviceRoutes {
         }
         // InfluxDB clients call these paths before they write. The responses reveal nothing about the group, so no token is needed.
         DeviceAnswer answer = switch (path) {
-            case "/ping" -> FormFields.parse(head.query()).getOrDefault("verbose", "false").matches("|0|false") ? DeviceAnswer.NO_CONTENT
+            case "/ping" -> charset(head).fields(head, "").getOrDefault("verbose", "false").matches("|0|false") ? DeviceAnswer.NO_CONTENT
                     : DeviceAnswer.json(200, "{\"version\":\"1.8-sensornet\"}");
             case "/health" -> DeviceAnswer.json(200, "{\"name\":\"sensornet\",\"message\":\"ready for writes\",\"status\":\"pass\"}");
             case "/ready" -> DeviceAnswer.json(200, "{\"status\":\"ready\"}");
@@ -90,7 +94,8 @@ final class DeviceRoutes {
     }
 
     private DeviceAnswer write(RequestHead head, BodySource body, BooleanSupplier hasHungUp) throws IOException {
-        Map<String, String> query = FormFields.parse(head.query());
+        RequestCharset charset = charset(head);
+        Map<String, String> query = charset.fields(head, "");
         if (!isAllowed(head, query) && !settings.token().isValue(query.getOrDefault("p", ""))) {
             throw unauthorized();
         }
@@ -102,7 +107,7 @@ final class DeviceRoutes {
         if (!precision.isEmpty() && !PRECISIONS.containsKey(precision)) {
             throw new Rejection(400, "precision " + Texts.shown(precision) + " must be ns, us, ms, s, m or h");
         }
-        byte[] lines = body.read(null);
+        byte[] lines = charset.toUtf8(body.read(null));
         Upload upload = record(() -> parser.influx(lines, PRECISIONS.get(precision)), hasHungUp);
         if (upload.partial() != null) {
             throw new Rejection(400, upload.partial());
@@ -112,13 +117,14 @@ final class DeviceRoutes {
 
     /** Handles a form, text or weather station upload. {@code sensor} is the id in the path, or null if there is none. */
     private DeviceAnswer in(RequestHead head, String sensor, BodySource source, BooleanSupplier hasHungUp) throws IOException {
-        Map<String, String> fields = FormFields.parse(head.query());
+        RequestCharset charset = charset(head);
+        Map<String, String> fields = charset.fields(head, "");
         boolean isAllowed = isAllowed(head, fields);
-        byte[] body = source.read(isAllowed ? null : unauthorized()); // The token may be in a small form body.
-        String start = body.length <= FormFields.MAX_LENGTH ? LineText.ofAll(body) : "";
+        byte[] body = charset.toUtf8(source.read(isAllowed ? null : unauthorized())); // The token may be in a small form body.
+        String start = body.length <= FormFields.MAX_LENGTH ? LineText.ofAll(body, StandardCharsets.UTF_8) : "";
         boolean isForm = body.length <= FormFields.MAX_LENGTH && (start.isBlank() || FormFields.isForm(start));
         if (isForm) {
-            fields = FormFields.parse(head.query() + '&' + start.strip());
+            fields = charset.fields(head, start.strip());
         }
         if (!isAllowed && !settings.token().isAmong(fields)) {
             throw unauthorized();
@@ -140,6 +146,10 @@ final class DeviceRoutes {
         }
         Upload upload = record(() -> isForm ? parser.values(sensor, values) : parser.text(sensor, body), hasHungUp);
         return DeviceAnswer.text(200, "ok" + (upload.remark() == null ? "" : ", but " + upload.remark()));
+    }
+
+    private RequestCharset charset(RequestHead head) {
+        return RequestCharset.of(head, encoding);
     }
 
     /** Rejects a URL parameter that looks like part of the reading, because it would be ignored next to a JSON or text body. */

@@ -1,11 +1,12 @@
 package sensornet.listen;
 
-import java.io.ByteArrayOutputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.hc.core5.net.PercentCodec;
 import sensornet.sensor.source.Texts;
 import sensornet.sensor.text.LineText;
 
@@ -20,6 +21,8 @@ final class FormFields {
     private static final Pattern WITH_UNIT = Pattern.compile("(?!(?i:token|password|passkey)=)\\p{L}\\w*+=-?[\\d.]++ ?[\\p{L}%\\u00b0]++");
     /** Matches a timestamp in which the unencoded '+' of the UTC offset was decoded as a space. */
     private static final Pattern LOST_PLUS = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:[\\d:.]+) (\\d\\d:?\\d\\d)");
+    /** Matches well-formed text. The library would garble unescaped letters, and miss an escape that follows a lone percent sign. */
+    private static final Pattern ENCODED = Pattern.compile("(?:%\\p{XDigit}{2}|[\\p{ASCII}&&[^%]])++");
 
     private FormFields() {
     }
@@ -30,7 +33,7 @@ final class FormFields {
     }
 
     /** The fields in their order. A name may be repeated only with the same value. */
-    static Map<String, String> parse(String text) {
+    static Map<String, String> parse(String text, Charset charset) {
         if (text.length() > MAX_LENGTH) {
             throw new Rejection(413, "a form has at most " + MAX_LENGTH + " bytes: send several readings as lines");
         }
@@ -40,8 +43,9 @@ final class FormFields {
         }
         for (String pair : SEPARATOR.split(text.strip())) {
             int equals = pair.indexOf('=');
-            String name = decoded((equals < 0 ? pair : pair.substring(0, equals)).replace('+', ' ')).strip();
-            String value = equals < 0 ? "" : decoded(pair.substring(equals + 1).replace('+', ' ')).strip();
+            String name = decoded((equals < 0 ? pair : pair.substring(0, equals)).replace('+', ' '), charset).strip();
+            checkName(name);
+            String value = equals < 0 ? "" : decoded(pair.substring(equals + 1).replace('+', ' '), charset).strip();
             value = value.indexOf(' ') < 0 ? value : LOST_PLUS.matcher(value).replaceFirst("$1+$2");
             String before = name.isEmpty() ? null : fields.put(name, value);
             if (before != null && !before.equals(value)) {
@@ -51,21 +55,21 @@ final class FormFields {
         return fields;
     }
 
+    /** Rejects the request if the name of a field or a station has an undecodable byte. */
+    static void checkName(String name) {
+        if (LineText.isUndecodable(name)) {
+            throw new Rejection(400, LineText.refusal(name));
+        }
+    }
+
     /** Decodes percent escapes. A percent sign that is not followed by two hex digits is kept, as in {@code hum=46%}. */
-    static String decoded(String text) {
+    static String decoded(String text, Charset charset) {
         if (text.indexOf('%') < 0) {
             return text;
         }
-        byte[] raw = text.getBytes(StandardCharsets.UTF_8);
-        ByteArrayOutputStream out = new ByteArrayOutputStream(raw.length);
-        for (int i = 0; i < raw.length; i++) {
-            if (raw[i] == '%' && i + 2 < raw.length && HexFormat.isHexDigit(raw[i + 1]) && HexFormat.isHexDigit(raw[i + 2])) {
-                out.write(HexFormat.fromHexDigit(raw[i + 1]) * 16 + HexFormat.fromHexDigit(raw[i + 2]));
-                i += 2;
-            } else {
-                out.write(raw[i]);
-            }
-        }
-        return LineText.ofAll(out.toByteArray());
+        return ENCODED.matcher(text).replaceAll(part -> {
+            byte[] bytes = PercentCodec.decode(part.group(), StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.ISO_8859_1);
+            return Matcher.quoteReplacement(LineText.ofAll(bytes, charset));
+        });
     }
 }

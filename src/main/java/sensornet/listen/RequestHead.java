@@ -7,7 +7,7 @@ import java.util.Map;
  * The request line and headers of an HTTP request.
  *
  * @param path the decoded path, without a trailing slash
- * @param query the raw query string
+ * @param query the raw query string, with one character for each byte
  * @param headers the header values, keyed by lower-case name
  */
 record RequestHead(String method, String path, String query, boolean isHttp10, Map<String, String> headers) {

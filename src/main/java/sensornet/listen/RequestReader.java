@@ -85,7 +85,7 @@ final class RequestReader {
         }
         Matcher query = QUERY_START.matcher(target);
         boolean hasQuery = query.find();
-        String path = FormFields.decoded(hasQuery ? target.substring(0, query.start()) : target);
+        String path = FormFields.decoded(hasQuery ? target.substring(0, query.start()) : target, StandardCharsets.UTF_8);
         RequestHead head = new RequestHead(start.group(1), path.endsWith("/") ? path.substring(0, path.length() - 1) : path,
                 hasQuery ? target.substring(query.end()) : "", start.group(3).equals("0"), headers);
         hasUnreadBody = head.hasBody();
@@ -100,7 +100,9 @@ final class RequestReader {
             if (!HEADER_NAME.matcher(name).matches()) {
                 throw new Rejection(400, "a header is not NAME: VALUE; an empty line must stand between the headers and the body");
             }
-            headers.merge(name, text.substring(colon + 1).strip(), (one, other) -> one.equals(other) ? one : one + ", " + other);
+            byte[] raw = text.substring(colon + 1).getBytes(StandardCharsets.ISO_8859_1);
+            String value = LineText.ofAll(raw, StandardCharsets.ISO_8859_1).strip(); // Clients send a token in either Latin-1 or UTF-8.
+            headers.merge(name, value, (one, other) -> one.equals(other) ? one : one + ", " + other);
         }
         return headers;
     }
@@ -116,7 +118,7 @@ final class RequestReader {
             }
             line.write(next);
         }
-        String text = LineText.ofAll(line.toByteArray());
+        String text = line.toString(StandardCharsets.ISO_8859_1);
         return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
     }
 

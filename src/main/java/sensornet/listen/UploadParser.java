@@ -1,5 +1,6 @@
 package sensornet.listen;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -38,6 +40,7 @@ import sensornet.sensor.text.TextReadings.BadLine;
 final class UploadParser {
     private static final Logger LOG = LoggerFactory.getLogger(UploadParser.class);
     private static final int SHOWN_BAD_LINES = 3;
+    private static final Set<OptionKey> KEEPING_VALUES = Set.of(OptionKey.SHARED, OptionKey.ENCODING);
 
     /**
      * What a request must yield to succeed. {@code NO_LOSS} allows a request without readings if no value was left out, such as a gateway's
@@ -86,12 +89,12 @@ final class UploadParser {
     }
 
     /**
-     * Parses a body of JSON, or of text lines in any supported format.
+     * Parses a UTF-8 body of JSON, or of text lines in any supported format.
      *
      * @param sensor a valid id for all readings, or null to take the ids from the body
      */
     synchronized Upload text(String sensor, byte[] body) {
-        boolean keepsValues = settings.options().all().stream().allMatch(option -> option.key() == OptionKey.SHARED)
+        boolean keepsValues = settings.options().all().stream().allMatch(option -> KEEPING_VALUES.contains(option.key()))
                 && settings.options().calibrated().await().isEmpty() && !settings.options().choices().clashes().mayChangeIds();
         Upload plain = keepsValues ? PlainLines.read(sensor, body) : null;
         if (plain != null && sensor != null && plain.size() > 0) {
@@ -106,8 +109,7 @@ final class UploadParser {
 
     /** As {@link #text}, without the fast path. */
     synchronized Upload fullText(String sensor, byte[] body) {
-        String marked = LineText.ofAll(body);
-        String text = marked.startsWith("\uFEFF") ? marked.substring(1) : marked;
+        String text = LineText.ofAll(body, StandardCharsets.UTF_8);
         ThingsUplink uplink = ThingsUplink.parse(sensor, text);
         if (uplink == null) {
             return parse(text.stripLeading().startsWith("{") ? Need.NO_LOSS : Need.READING, sensor, () -> lines(sensor, text));
@@ -162,7 +164,7 @@ final class UploadParser {
      * clients drop a batch after a 400, so its valid lines are recorded anyway, as InfluxDB does.
      */
     synchronized Upload influx(byte[] body, TimeUnit precision) {
-        return parse(Need.NOTHING, () -> points(LineText.ofAll(body), precision));
+        return parse(Need.NOTHING, () -> points(LineText.ofAll(body, StandardCharsets.UTF_8), precision));
     }
 
     private synchronized List<BadLine> points(String text, TimeUnit precision) {

@@ -93,10 +93,12 @@ final class WeatherUpload {
     private static String stationOf(Map<String, String> fields, String defaultId) {
         String id = fields.getOrDefault("id", "");
         if (!id.isEmpty()) {
+            FormFields.checkName(id);
             return SensorIds.safe(id);
         }
         // The passkey identifies the station but may also be the secret token, so the id contains only a short checksum of it.
         String passkey = fields.getOrDefault("passkey", "");
+        FormFields.checkName(passkey.replaceAll("\\p{ASCII}", "*")); // The message must not show a secret.
         return passkey.isEmpty() ? defaultId : "ecowitt-" + Checksum.of(passkey).substring(0, 4);
     }
 

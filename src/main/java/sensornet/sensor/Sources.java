@@ -73,7 +73,7 @@ final class Sources {
                     s -> one(s, new BluetoothSource(s))),
             // The package listen serves it, since its senders wait for the group.
             new Source("listen", ":PORT", sharable(listenKeys()), false, true, s -> List.of()),
-            new Source("stdin", "", sharable(OptionKey.FIELDS), true, true,
+            new Source("stdin", "", sharable(lineKeys()), true, true,
                     s -> one(s, new StdinSource(s))),
             new Source("none", "", Set.of(), false, false, s -> one(s, sink -> { })));
 
@@ -99,15 +99,21 @@ final class Sources {
         return keys;
     }
 
+    private static Set<OptionKey> lineKeys() {
+        Set<OptionKey> keys = EnumSet.copyOf(OptionKey.FIELDS);
+        keys.add(OptionKey.ENCODING);
+        return keys;
+    }
+
     private static Set<OptionKey> programKeys() {
         Set<OptionKey> keys = keys(OptionKey.TIME_LIMIT);
-        keys.addAll(OptionKey.FIELDS);
+        keys.addAll(lineKeys());
         return keys;
     }
 
     private static Set<OptionKey> listenKeys() {
         Set<OptionKey> keys = keys(OptionKey.TOKEN_FILE);
-        keys.addAll(OptionKey.FIELDS);
+        keys.addAll(lineKeys());
         return keys;
     }
 

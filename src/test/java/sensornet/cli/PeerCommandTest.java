@@ -154,7 +154,7 @@ class PeerCommandTest {
                         + " peer has p"),
                 Map.entry("--sensor iio --sensor-option offset=1", "--sensor-option offset=1: there is no key 'offset': choose one of"
                         + " temperature-offset, humidity-offset, pressure-offset, temperature-range, humidity-range, pressure-range,"
-                        + " temperature-unit, humidity-unit, time-limit, map, only, drop, dedup, time-zone, token-file, shared"),
+                        + " temperature-unit, humidity-unit, time-limit, map, only, drop, dedup, time-zone, encoding, token-file, shared"),
                 Map.entry("--sensor stdin --sensor-option map=co2", "--sensor-option map=co2: map 'co2' must be PATH:NAME such as"
                         + " BME280.Temperature:temperature_c"),
                 Map.entry("--sensor mock --sensor-option only=co2", "--sensor-option only=co2: the source mock does not support only: it supports none"),

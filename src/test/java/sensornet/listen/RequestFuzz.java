@@ -29,7 +29,7 @@ public final class RequestFuzz {
         try {
             while (reader.awaitRequest()) {
                 RequestHead head = reader.head();
-                assertBodyParsesConsistently(parser, reader.body(head, bytes -> { }));
+                assertBodyParsesConsistently(parser, RequestCharset.of(head, UTF_8).toUtf8(reader.body(head, bytes -> { })));
                 assertFormIsParsedOrRejected(parser, head.query());
             }
         } catch (Rejection e) {
@@ -48,12 +48,12 @@ public final class RequestFuzz {
             }
         }
         payloads(() -> parser.influx(body, null));
-        assertFormIsParsedOrRejected(parser, LineText.ofAll(body));
+        assertFormIsParsedOrRejected(parser, LineText.ofAll(body, UTF_8));
     }
 
     private static void assertFormIsParsedOrRejected(UploadParser parser, String text) {
         payloads(() -> {
-            Map<String, String> fields = FormFields.parse(text);
+            Map<String, String> fields = FormFields.parse(text, UTF_8);
             return WeatherUpload.is(fields) ? parser.station(new WeatherUpload(null, "s", fields)) : parser.values("s", fields);
         });
     }
@@ -85,6 +85,7 @@ public final class RequestFuzz {
                 "POST /write HTTP/1.1\r\nContent-Length: 10\r\nExpect: 100-continue\r\n\r\nm temp=1 1\r\nGET /ping HTTP/1.0\n\n",
                 "POST /in HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n3;a\r\ntem\r\n3\r\np=3\r\n0\r\nA: b\r\n\r\n",
                 "POST /in HTTP/1.1\r\nContent-Encoding: gzip\r\nContent-Length: 3\r\n\r\nabc",
+                "POST /in HTTP/1.1\r\nContent-Type: text/plain; charset=latin1\r\nContent-Length: 9\r\n\r\nK%FCche=1",
                 "ID=a&dateutc=2026-01-01+08:55:11&tempf=50&temp12f=-9999&windspdmph_avg10m=3&baromin=29.9&dailyrainin=0.5&pm25_co2=4",
                 "[{\"ts\":1767225600,\"temp\":1,\"a\":\"\\\"}\"},{\"temp\":2}]",
                 "{\"end_device_ids\":{\"device_id\":\"d\"},\"uplink_message\":{\"decoded_payload\":{\"temp\":1,\"a\":[{\"b\":\"c\"}]}}}",

@@ -63,7 +63,7 @@ class RequestPropertiesTest {
             StringBuilder text = new StringBuilder("x");
             random.ints(8, 0, 12).forEach(i -> text.append("&=?%+ 2é°#\n/".charAt(i)));
             String value = text + "x";
-            assertEquals(Map.of("a", value, "b", "1"), FormFields.parse("a=" + URLEncoder.encode(value, UTF_8) + "&b=1"));
+            assertEquals(Map.of("a", value, "b", "1"), FormFields.parse("a=" + URLEncoder.encode(value, UTF_8) + "&b=1", UTF_8));
         }
     }
 

@@ -65,7 +65,7 @@ class SensorSpecTest {
         assertEquals("the source mock does not support temperature-offset: it supports none", refusedOption("a:temperature-offset=1", "a=mock"));
         assertEquals("there is no sensor 'b': this peer has a", refusedOption("b:temperature-offset=1", "a=mock"));
         assertEquals("the source exec does not support humidity-unit: it supports temperature-offset, humidity-offset, pressure-offset,"
-                + " temperature-range, humidity-range, pressure-range, time-limit, map, only, drop, dedup, time-zone, shared", refusedOption("a:humidity-unit=percent", "a=exec:x"));
+                + " temperature-range, humidity-range, pressure-range, time-limit, map, only, drop, dedup, time-zone, encoding, shared", refusedOption("a:humidity-unit=percent", "a=exec:x"));
         // A program reports ids of its own, so that it may be the one meant.
         assertEquals("b", SensorSpec.withOption(SensorSpec.parseAll(List.of("a=follow:x", "c=mock"), "p"), "b:temperature-offset=1")
                 .get(0).options().all().get(0).sensor());

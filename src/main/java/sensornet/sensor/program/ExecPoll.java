@@ -20,7 +20,6 @@ import sensornet.sensor.source.SensorOptions;
 import sensornet.sensor.source.SensorSource;
 import sensornet.sensor.source.SourceSetup;
 import sensornet.sensor.source.Texts;
-import sensornet.sensor.text.LineText;
 import sensornet.sensor.text.ProgramLines;
 
 /**
@@ -89,7 +88,7 @@ public final class ExecPoll implements PolledSource.Poll {
             } else {
                 spells.good("the length of its output", "all of it is taken");
             }
-            return readings(output.text(), program);
+            return readings(output.text(lines), program);
         } finally {
             program.end(); // also ends what it left in the background, which would grow with each interval
         }
@@ -185,8 +184,8 @@ public final class ExecPoll implements PolledSource.Poll {
         }
 
         /** The text. If it was cut or may go on, only its complete lines: half a line could be 10 hPa instead of 1013.2. */
-        synchronized String text() {
-            String text = LineText.ofAll(kept.toByteArray());
+        synchronized String text(ProgramLines decoder) {
+            String text = decoder.text(kept.toByteArray());
             int lines = text.lastIndexOf('\n') + 1;
             return more || !isWhole && lines > 0 ? text.substring(0, lines) : text;
         }

@@ -2,8 +2,8 @@ package sensornet.sensor.program;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.host.Sandbox;
@@ -109,7 +109,7 @@ public final class SerialSource implements SensorSource {
             try {
                 return lines.parse(line, from, to, out);
             } catch (IllegalArgumentException e) {
-                String shown = Texts.shown(new String(line, from, to - from, StandardCharsets.UTF_8));
+                String shown = Texts.shown(lines.text(Arrays.copyOfRange(line, from, to)));
                 throw e.getMessage().contains(shown) ? e : new IllegalArgumentException(shown + ": " + e.getMessage(), e);
             }
         }

@@ -18,7 +18,7 @@ public enum OptionKey {
     TEMPERATURE_RANGE, HUMIDITY_RANGE, PRESSURE_RANGE,
     TEMPERATURE_UNIT, HUMIDITY_UNIT, TIME_LIMIT,
     MAP, ONLY, DROP, DEDUP, TIME_ZONE,
-    TOKEN_FILE, SHARED;
+    ENCODING, TOKEN_FILE, SHARED;
 
     private static final String NAME = "such as co2_ppm: a lowercase letter followed by a-z, 0-9 or _, at most " + QuantityNames.MAX_LENGTH
             + " characters";
@@ -82,6 +82,9 @@ public enum OptionKey {
             case HUMIDITY_UNIT -> {
                 HumidityUnit.named(value);
                 return value;
+            }
+            case ENCODING -> {
+                return Encodings.named(value).name();
             }
             case TOKEN_FILE -> {
                 if (value.isBlank()) {

@@ -1,6 +1,8 @@
 package sensornet.sensor.source;
 
 import java.math.BigDecimal;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -73,6 +75,12 @@ public record SensorOptions(List<SensorOption> all, TemperatureOffsets calibrate
     public Duration timeLimit(String reported, String own) {
         String value = value(reported, own, OptionKey.TIME_LIMIT);
         return value == null ? null : Duration.parse(value);
+    }
+
+    /** The character set of a source's lines. */
+    public Charset encoding(String own) {
+        String value = value(own, own, OptionKey.ENCODING);
+        return value == null ? StandardCharsets.UTF_8 : Charset.forName(value);
     }
 
     /** Which values of that sensor's lines are recorded. */

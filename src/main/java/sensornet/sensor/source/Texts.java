@@ -8,6 +8,12 @@ import java.nio.file.NoSuchFileException;
 
 /** Puts text from outside into log messages. */
 public final class Texts {
+    /**
+     * Stands for a byte that could not be decoded. It is the Hangul filler, which no name contains. Unlike U+FFFD it counts as a letter, so
+     * that a header with such a byte is still recognised as a header.
+     */
+    public static final char UNDECODABLE = '\u3164';
+
     private static final int SHOWN = 60;
     /** An error message says what matters at its end. */
     private static final int SHOWN_OF_ERRORS = 240;
@@ -34,7 +40,7 @@ public final class Texts {
                     || Character.getType(c) == Character.PARAGRAPH_SEPARATOR) {
                 out.append(String.format("\\u%04x", c));
             } else {
-                out.appendCodePoint(c);
+                out.appendCodePoint(c == UNDECODABLE ? '\ufffd' : c);
             }
         });
         return out.append('\'').toString();

@@ -253,11 +253,21 @@ final class CsvLines {
         if (cells[0].startsWith("#") && cells[0].length() > 1) {
             return known >= 2;
         }
+        if (isUndecodableHeader(cells, known)) {
+            return true;
+        }
         boolean arePlain = names == cells.length;
         boolean areTitles = !hasRow && cells.length > 1 && Arrays.stream(cells).allMatch(cell -> TITLE.matcher(cell).matches())
                 && Arrays.stream(cells).anyMatch(cell -> cell.matches(".*(?:[)%]|[\u00b0\u00ba][CF]|].*)"));
         return areTitles || known >= 2 || known == 1 && cells.length > 1 && (isFirst && names > 0 && !isAboutDevice || arePlain)
                 || isFirst && arePlain && (cells.length > 1 || known == 1 || cells[0].indexOf('_') > 0);
+    }
+
+    /** Undecodable titles are not known ones. The rows below them must be refused, and not read by position or by an earlier header. */
+    private boolean isUndecodableHeader(String[] cells, int knownNames) {
+        boolean isPlausible = knownNames > 0 || !hasRow && !hasCopiedRow;
+        return isPlausible && cells.length > 1 && cells.length == columns.size() && Arrays.stream(cells).anyMatch(LineText::isUndecodable)
+                && Arrays.stream(cells).allMatch(cell -> TITLE.matcher(cell).matches());
     }
 
     /** Distinguishes a row such as {@code room,,- 20,,} from a header with a freezer's name, such as {@code time,- 80}. */

@@ -2,6 +2,7 @@ package sensornet.sensor.text;
 
 import java.io.IOException;
 import java.io.InputStream;
+import org.apache.commons.io.ByteOrderMark;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.payload.Scan;
@@ -22,6 +23,8 @@ public final class LinePump {
     static final String CR = "it holds several lines with a carriage return alone between them: convert them with tr '\\r' '\\n'";
     /** The least room for a read. Together with that for an unfinished line, it is as much as a pipe holds on Linux. */
     private static final int BLOCK = 48 * 1024;
+    private static final byte[] UTF_16LE = ByteOrderMark.UTF_16LE.getBytes();
+    private static final byte[] UTF_16BE = ByteOrderMark.UTF_16BE.getBytes();
     private static final Logger LOG = LoggerFactory.getLogger(LinePump.class);
 
     /** Parses lines. */
@@ -170,11 +173,10 @@ public final class LinePump {
         return Scan.indexOf(buffer, from, end, (byte) '\n');
     }
 
-    private void line(int start, int end, ReadingSink sink) throws InterruptedException {
+    private void line(int from, int end, ReadingSink sink) throws InterruptedException {
         lines++;
-        int from = startsWithBom(start, end) ? start + 3 : start; // anywhere, since people concatenate files
         int to = end > from && buffer[end - 1] == '\r' ? end - 1 : end;
-        if (to - start > MAX_LINE) {
+        if (to - from > MAX_LINE) {
             tooLong(lines);
             return;
         }
@@ -215,12 +217,6 @@ public final class LinePump {
         if (buffer[from] == 0 || to - from == 1) {
             return buffer[from] == 0;
         }
-        int mark = (buffer[from] & 0xff) << 8 | buffer[from + 1] & 0xff;
-        return buffer[from + 1] == 0 || mark == 0xFFFE || mark == 0xFEFF;
-    }
-
-    private boolean startsWithBom(int from, int to) {
-        return to - from >= 3 && buffer[from] == (byte) 0xEF && buffer[from + 1] == (byte) 0xBB
-                && buffer[from + 2] == (byte) 0xBF;
+        return buffer[from + 1] == 0 || LineText.startsWith(buffer, from, to, UTF_16LE) || LineText.startsWith(buffer, from, to, UTF_16BE);
     }
 }

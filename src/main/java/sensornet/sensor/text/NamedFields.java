@@ -377,6 +377,7 @@ final class NamedFields {
     }
 
     private Reading reading(String id, String time, List<Field> fields, List<NamedField> named, String line, boolean isExact) {
+        named.forEach(NamedField::checkDecoded);
         FieldRules wanted = rules(id);
         boolean isOfPeer = isOfPeer(named);
         // A device may number its messages too, but only a peer lists a column that it has no value for.

@@ -316,6 +316,7 @@ final class NamedIds {
     }
 
     private static String checked(String name, String safe) {
+        LineText.checkName(name);
         return safe.equals(name) ? name : safe.substring(0, Math.min(safe.length(), Ids.MAX_LENGTH - SUFFIX)) + '-' + Checksum.of(name);
     }
 

@@ -1,5 +1,6 @@
 package sensornet.sensor.text;
 
+import java.nio.charset.Charset;
 import java.time.Clock;
 import java.util.function.Consumer;
 import sensornet.sensor.guard.Gate;
@@ -16,6 +17,7 @@ import sensornet.sensor.source.SourceSetup;
 public final class ProgramLines implements LinePump.Lines {
     private final StdinParser parser;
     private final Gate gate;
+    private final Charset charset;
 
     public ProgramLines(SourceSetup setup, Gate gate, Consumer<String> warn, Consumer<String> info) {
         this(setup.sensor(), setup.options(), setup.clock(), gate, warn, info, setup.former());
@@ -30,11 +32,17 @@ public final class ProgramLines implements LinePump.Lines {
                         FormerIds former) {
         this.parser = new StdinParser(own, false, options, clock, new Remarks(warn, info).of("Sensor " + own + ": "), former);
         this.gate = gate;
+        this.charset = options.encoding(own);
+    }
+
+    /** Decodes whole lines in the source's character set. */
+    public String text(byte[] lines) {
+        return LineText.ofAll(lines, charset);
     }
 
     @Override
     public boolean parse(byte[] line, int from, int to, PayloadBuffer out) {
-        return add(reading(LineText.of(line, from, to)), out);
+        return add(reading(LineText.of(line, from, to, charset)), out);
     }
 
     @Override

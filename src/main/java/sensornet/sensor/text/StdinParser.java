@@ -1,5 +1,6 @@
 package sensornet.sensor.text;
 
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
@@ -59,6 +60,7 @@ final class StdinParser implements LinePump.Lines {
     private final Clock clock;
     private final String own;
     private final SensorOptions options;
+    private final Charset charset;
     private final TemperatureOffsets offsets;
     private final NamedFields fields;
     private final Remarks remarks;
@@ -84,6 +86,7 @@ final class StdinParser implements LinePump.Lines {
         this.clock = clock;
         this.own = own;
         this.options = options;
+        this.charset = options.encoding(own);
         this.offsets = options.calibrated();
         this.fields = new NamedFields(own, needsId, options, () -> new String(now(), StandardCharsets.US_ASCII), remarks, former);
         this.csv = new CsvLines(remarks, needsId);
@@ -187,7 +190,7 @@ final class StdinParser implements LinePump.Lines {
 
     /** Takes any valid line, in all its forms. */
     boolean careful(byte[] b, int from, int to, PayloadBuffer out) {
-        return add(reading(LineText.of(b, from, to)), out);
+        return add(reading(LineText.of(b, from, to, charset)), out);
     }
 
     @Override
@@ -219,8 +222,16 @@ final class StdinParser implements LinePump.Lines {
      * @throws IllegalArgumentException a bad line; the message says why in one line
      */
     Reading reading(String line) {
+        try {
+            return inAnyFormat(line);
+        } catch (IllegalArgumentException e) {
+            throw LineText.explained(e, line);
+        }
+    }
+
+    private Reading inAnyFormat(String line) {
         following.clear();
-        String text = (line.startsWith("\uFEFF") ? line.substring(1) : line).strip();
+        String text = line.strip();
         if (text.isEmpty()) {
             return null;
         }
@@ -257,7 +268,7 @@ final class StdinParser implements LinePump.Lines {
             return fields.live(named, text);
         }
         try {
-            return row(line.startsWith("\uFEFF") ? line.substring(1) : line);
+            return row(line);
         } catch (IllegalArgumentException e) {
             boolean isForeign = isStdin && csv.isForeign() && !e.getMessage().endsWith(TableChecks.IMPORT);
             throw isForeign ? new IllegalArgumentException(e.getMessage() + TableChecks.IMPORT, e) : e;
@@ -345,6 +356,9 @@ final class StdinParser implements LinePump.Lines {
 
     private List<Field> fieldsOf(String line) {
         String text = line.strip();
+        if (LineText.isUndecodable(text)) {
+            return List.of(); // Its names must not fail the line that looks ahead.
+        }
         try {
             return text.length() > LinePump.MAX_LINE ? List.of() : text.startsWith("{")
                     ? JsonFields.of(JsonFields.message(text).members(), false) : Objects.requireNonNullElse(named(text), List.of());

@@ -85,7 +85,7 @@ class ExecPollTest {
 
     @Test
     void lettersOfLatin1KeepSensorsApart() {
-        try (Measuring measuring = new Measuring(dir, List.of("x=exec:printf '{\"name\":\"K\\374che\",\"temperature\":1}\\n{\"name\":\"K\\366che\",\"temperature\":2}\\n'"))) {
+        try (Measuring measuring = new Measuring(dir, List.of("x=exec:printf '{\"name\":\"K\\374che\",\"temperature\":1}\\n{\"name\":\"K\\366che\",\"temperature\":2}\\n'"), "encoding=latin1")) {
             Eventually.until("two sensors", () -> measuring.taken().stream().map(reading -> reading.replaceFirst("\\|.*", "")).distinct().count() == 2);
         }
     }

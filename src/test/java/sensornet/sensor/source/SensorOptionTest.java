@@ -38,7 +38,7 @@ class SensorOptionTest {
     void mistakesAreOneLineThatNamesWhatThereIs() {
         assertEquals("is not [ID:]KEY=VALUE, such as attic:temperature-offset=-0.7", mistake("attic"));
         assertEquals("there is no key 'offset': choose one of temperature-offset, humidity-offset, pressure-offset, temperature-range,"
-                + " humidity-range, pressure-range, temperature-unit, humidity-unit, time-limit, map, only, drop, dedup, time-zone, token-file, shared", mistake("attic:offset=1"));
+                + " humidity-range, pressure-range, temperature-unit, humidity-unit, time-limit, map, only, drop, dedup, time-zone, encoding, token-file, shared", mistake("attic:offset=1"));
         assertEquals("temperature-offset '1,5' must be a number such as -0.7", mistake("attic:temperature-offset=1,5"));
         assertEquals("temperature-offset '1e9' must be a number such as -0.7", mistake("temperature-offset=1e9"));
         assertEquals("humidity-unit 'per-mille' must be one of auto, percent, milli-percent", mistake("a:humidity-unit=per-mille"));

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,16 +89,6 @@ class DeviceLinesTest {
         assertEquals(List.of(), log);
     }
 
-    /** A spreadsheet in Western Europe saves CSV so. */
-    @Test
-    void lettersOfLatin1KeepSensorsApart() throws Exception {
-        String file = "Ger\u00e4t;Temperature \u00b0F\nK\u00fcche;70,7\nK\u00f6che;71,6\n";
-        List<String> rows = taken(file, StandardCharsets.ISO_8859_1);
-        assertEquals(rows, taken(file), "the same ids as in UTF-8");
-        assertEquals(2, rows.stream().map(row -> row.substring(0, row.indexOf('|'))).distinct().count(), rows.toString());
-        assertTrue(rows.get(0).endsWith("|21.50||"), rows.toString());
-    }
-
     @Test
     void aTopicInFrontOfAMessageMayHaveBlanksButATimeIsNoTopic() throws Exception {
         assertTrue(taken("zigbee2mqtt/Living Room {\"temperature\":1}").get(0).startsWith("zigbee2mqtt.Living-Room-"));
@@ -137,13 +126,9 @@ class DeviceLinesTest {
 
     /** {@code id|temperature|humidity|pressure|name=value...} of every reading, and its time if that is not the clock's. */
     private List<String> taken(String stream) throws Exception {
-        return taken(stream, StandardCharsets.UTF_8);
-    }
-
-    private List<String> taken(String stream, Charset charset) throws Exception {
         log.clear();
         List<String> rows = new ArrayList<>();
-        LinePump pump = new LinePump("x", new ByteArrayInputStream(stream.getBytes(charset)),
+        LinePump pump = new LinePump("x", new ByteArrayInputStream(stream.getBytes(StandardCharsets.UTF_8)),
                 new StdinParser("own", true, SensorOptions.NONE, Measuring.CLOCK, new Remarks(log::add, log::add), FormerIds.NONE));
         pump.run((payloads, count) -> {
             for (String payload : new String(payloads, StandardCharsets.US_ASCII).split(";")) {
