@@ -217,6 +217,9 @@ public final class LinePump {
         if (buffer[from] == 0 || to - from == 1) {
             return buffer[from] == 0;
         }
+        if (buffer[from] > 0) {
+            return buffer[from + 1] == 0; // Nearly every line begins with ASCII, and so with no mark.
+        }
         return buffer[from + 1] == 0 || LineText.startsWith(buffer, from, to, UTF_16LE) || LineText.startsWith(buffer, from, to, UTF_16BE);
     }
 }
