@@ -217,7 +217,7 @@ set_update_day() {
 # The guest has no package mirror, so no update is installed. The kernel's hook asks for the reboot, as it would after an update.
 step_updates() {
     local commands
-    commands=$(sed -n '/^sudo tee .*52reboot/,/^END/{s/^sudo //;p}' "$root/docs/guide/installation.md")
+    commands=$(sed -n '/^sudo tee .*52reboot/,/^END/{s/^sudo //;p}' "$root/docs/guide/host-setup.md")
     # A host from Debian's installer has automatic updates turned off.
     guest 'cp /usr/share/unattended-upgrades/20auto-upgrades-disabled /etc/apt/apt.conf.d/20auto-upgrades'
     check 'the recipe is accepted' guest "$commands"

@@ -216,7 +216,7 @@ the_backup() {
 # The copy is not on ext4, so the table is read but not mounted.
 the_card() {
     printf 'PARTUUID=1a-01  /boot/firmware  vfat  defaults  0  2\nPARTUUID=1a-02  /  ext4  defaults,noatime  0  1\n' >/etc/fstab
-    type_in guide/installation.md lazytime '/remount/d; s|findmnt (.*) /$|findmnt --fstab \1|'
+    type_in guide/host-setup.md lazytime '/remount/d; s|findmnt (.*) /$|findmnt --fstab \1|'
     [[ $(cat /run/typed.out) == $'defaults\ndefaults,noatime,lazytime,commit=600' ]] || fail 'the options are not those of / alone'
 }
 
