@@ -87,7 +87,7 @@ class WalkIT extends WalkSite {
                 Await.until("the phone rings", () -> phone(lan, topic).contains("Freezer 2 is at -5"));
                 assertTrue(phone(lan, topic).contains("http://" + name + ":8080/"), "the phone has its token for that name only");
 
-                Commands.run(peer(lan, 1, "set -a; . ./peer.env;", recipe("report --output report.html")));
+                Commands.run(peer(lan, 1, "set -a; . ./peer.env;", "report --output report.html"));
                 String report = Files.readString(etc(1).resolve("report.html"));
                 assertTrue(report.contains("Freezer 2") && report.contains("Freezer 3") && report.contains("-21.5"), report);
 
