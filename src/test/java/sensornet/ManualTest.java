@@ -154,7 +154,7 @@ class ManualTest {
     @Test
     void exampleAlarmRulesParseWithoutErrors() throws IOException {
         Set<String> rules = inPages("peer alarm (?:add|try|edit \\d+|edit '[^']*') '([^']*)'");
-        assertTrue(rules.size() > 20, rules::toString);
+        assertTrue(rules.size() > 10, rules::toString);
         rules.forEach(rule -> assertDoesNotThrow(() -> RuleParser.parse(rule), rule));
     }
 

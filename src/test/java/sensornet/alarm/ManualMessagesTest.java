@@ -91,7 +91,8 @@ class ManualMessagesTest {
                 03:40  to maria  Alarm: Freezer 1
                                  It got worse: Freezer 1 is at -9 °C, above -15 °C since 03:10; it was reported at -14 °C
                 04:00  to maria  Alarm: Freezer 1
-                                 It got worse: Freezer 1 is at 1 °C, above -15 °C since 03:10, rising 45 °C an hour; it was reported at -9 °C
+                                 It got worse: Freezer 1 is at 1 °C, above -15 °C since 03:10, rising 45 °C an hour; \
+                it was reported at -9 °C
                 """);
     }
 
