@@ -14,9 +14,11 @@ import sensornet.logbook.LostEvents;
  * <p>Two hosts may write at once: one sends a reminder while a user acknowledges the alarm on the other. An alarm, its reminder and its
  * acknowledgement are therefore in separate tables, so that neither write overwrites the other.
  */
-final class AlarmBook {
+public final class AlarmBook {
     static final String RULE = "rule";
     static final String NAME = "name";
+    /** The field of a name entry that is "true" if the probe's earlier readings were taken in another appliance. */
+    public static final String MOVED = "moved";
     static final String RAISED = "alarm.raised";
     static final String CLEARED = "alarm.cleared";
     static final String REMINDER = "alarm.reminder";
@@ -91,7 +93,7 @@ final class AlarmBook {
     /** The unacknowledged losses of logbook events. Each value is the host that lost the events. */
     final LogbookTable<String> losses = new LogbookTable<>(LostEvents.KIND, e -> Optional.of(e.host()));
     /** Whether each named probe came from another sensor when it got its name, by probe id. */
-    private final LogbookTable<Boolean> namings = new LogbookTable<>(NAME, e -> Optional.of(e.field(RuleTransfer.MOVED).equals("true")));
+    private final LogbookTable<Boolean> namings = new LogbookTable<>(NAME, e -> Optional.of(e.field(MOVED).equals("true")));
 
     private static LogbookTable<String> hosts(String kind) {
         return new LogbookTable<>(kind, e -> Optional.of(e.key()));

@@ -15,8 +15,6 @@ import sensornet.logbook.Logbook;
 public final class RuleTransfer {
     /** The field of a name entry that lists the rules which the naming removed, one per line. */
     public static final String REMOVED = "rules";
-    /** The field of a name entry that is "true" if the probe's earlier readings were taken in another appliance. */
-    public static final String MOVED = "moved";
     /** The field of a rule entry that is "true" if a naming wrote the rule, rather than a user. */
     public static final String BY_NAMING = "by-naming";
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import sensornet.alarm.AlarmBook;
 import sensornet.alarm.RuleTransfer;
 import sensornet.catalog.CatalogDesk.Decision;
 import sensornet.logbook.Edit;
@@ -77,7 +78,7 @@ public record Renaming(Catalog catalog, List<String> renamed, List<String> other
             fields.put(LEAVES_RETIRED, "true");
         }
         if (fromNow || joinsFromAnotherSensor(rules)) {
-            fields.put(RuleTransfer.MOVED, "true");
+            fields.put(AlarmBook.MOVED, "true");
         }
         rules.map(each -> each.removed(id)).filter(text -> !text.isEmpty()).ifPresent(text -> fields.put(RuleTransfer.REMOVED, text));
         return Edit.put(Catalog.NAME, id, fields);

@@ -56,13 +56,13 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         Appender<ILoggingEvent> console = terminal(logging);
         Logger root = logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.INFO);
-        logging.getLogger(ElectionLog.class).setLevel(log.showsElection() ? Level.DEBUG : null);
+        logging.getLogger(ElectionLog.LOGGER).setLevel(log.showsElection() ? Level.DEBUG : null);
         root.addAppender(console);
         root.addAppender(file);
         Logger failure = logging.getLogger(PeerCommand.FAILURE);
         failure.setAdditive(false);
         failure.addAppender(file);
-        Logger readings = logging.getLogger(ReadingLines.class);
+        Logger readings = logging.getLogger(ReadingLines.LOGGER);
         readings.setAdditive(false);
         readings.addAppender(console);
         logging.getLogger(ReadingLines.ON_REQUEST).setLevel(Level.TRACE);

@@ -12,7 +12,9 @@ import sensornet.wire.Message;
  * {@code --show-election} enables. Listeners receive the election steps at any log level.
  */
 public final class ElectionLog {
-    private static final Logger LOG = LoggerFactory.getLogger(ElectionLog.class);
+    /** Users' logging configurations contain this name, so it does not follow the package. */
+    public static final String LOGGER = "sensornet.group.ElectionLog";
+    private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
 
     private final List<ViewListener> listeners;
 

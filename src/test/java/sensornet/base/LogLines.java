@@ -18,6 +18,10 @@ public final class LogLines implements AutoCloseable {
     }
 
     public LogLines(Class<?> of, Level from) {
+        this(of.getName(), from);
+    }
+
+    public LogLines(String of, Level from) {
         logger = (Logger) LoggerFactory.getLogger(of);
         lines.list = new CopyOnWriteArrayList<>();
         lines.start();

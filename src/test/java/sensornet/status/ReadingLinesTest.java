@@ -19,7 +19,7 @@ import sensornet.feed.TestRecord;
 import sensornet.process.Await;
 
 class ReadingLinesTest {
-    private final LogLines log = new LogLines(ReadingLines.class, Level.TRACE);
+    private final LogLines log = new LogLines(ReadingLines.LOGGER, Level.TRACE);
     private TestRecord record;
     private RecordFeed feed;
     private ReadingLines lines;

@@ -22,7 +22,6 @@ import sensornet.alarm.RuleParser;
 import sensornet.alarm.Spans;
 import sensornet.base.text.MomentText;
 import sensornet.cli.PathText;
-import sensornet.cli.PeerCommand;
 import sensornet.cli.PeerOptions;
 import sensornet.cli.Subcommand;
 import sensornet.cli.Table;
@@ -203,7 +202,7 @@ public final class AlarmCommand implements Subcommand {
     static int change(ParseResult line, String path, JsonWriter body, PrintStream out) throws UsageException, IOException {
         GroupQuestion.post(line, path, body.endObject().toString(), answer -> answer.require("text").text("text")).lines()
                 .map(Table::printable).forEach(out::println);
-        return PeerCommand.OK;
+        return OK;
     }
 
     private static int show(ParseResult line, String path, Function<Map<?, ?>, String> table, PrintStream out)
@@ -232,6 +231,6 @@ public final class AlarmCommand implements Subcommand {
                             .map(receipt -> String.valueOf(receipt.get("host"))).distinct().collect(Collectors.joining(", "))));
         }
         err.println("Try it once with the phone as it is at night: locked, and in Do Not Disturb.");
-        return PeerCommand.OK;
+        return OK;
     }
 }

@@ -8,7 +8,7 @@ import picocli.CommandLine.ParseResult;
 import sensornet.cli.AnyPeer;
 import sensornet.cli.ChangeOptions;
 import sensornet.cli.ChangeTarget;
-import sensornet.cli.PeerCommand;
+import sensornet.cli.Subcommand;
 import sensornet.cli.UsageException;
 import sensornet.client.Answer;
 import sensornet.client.HttpText;
@@ -27,7 +27,7 @@ final class GroupQuestion {
             HttpText.Said response = AnyPeer.read(line, timeoutMs, peers -> peers.get(path));
             String text = Answer.read(response, answer -> table.apply(answer.members()));
             out.print(json ? response.text().strip() + "\n" : text);
-            return PeerCommand.OK;
+            return Subcommand.OK;
         } catch (PeerClient.Refused e) {
             throw new UsageException(e.getMessage());
         }
