@@ -52,6 +52,7 @@ final class Assessment {
     final SensorNames names;
     final TemperatureScale scale;
     final ZoneId zone;
+    final Flapping flapping = new Flapping(this);
     final Map<AlarmKey, Alarm> alarms = new LinkedHashMap<>();
     /** The open limit alarms whose problem this assessment did not detect, by id. Each is updated with its sensor's newest value. */
     final Map<String, Alarm> unsettled = new HashMap<>();
@@ -341,35 +342,7 @@ final class Assessment {
 
     /** Returns the steady time until which a new alarm is held back, because it is snoozed or its sensor is flapping. */
     long heldUntil(Alarm alarm) {
-        return recoveries(key(alarm)).filter(last -> !isMuchWorse(alarm.evidence(), last.value()))
-                .mapToLong(last -> last.at(now) - Alarm.longField(last.event(), "open") + Alarm.FLAPPING_MS)
-                .reduce(snoozedUntil(alarm), Math::max);
-    }
-
-    /**
-     * Returns the steady time until which flapping suppression delays the alarm for an excursion that is already over. The delay applies
-     * only if the excursion began soon after the previous alarm ended, going by the readings' timestamps, and is not much worse.
-     */
-    long lateHeldUntil(Alarm.Source source, Alarm.Evidence evidence) {
-        return recoveries(AlarmKey.of(source, names)).filter(last -> isSoonAfter(evidence.from(), last.value().evidence().newest().time())
-                && !isMuchWorse(evidence, last.value())).mapToLong(last -> last.at(now) + Alarm.FLAPPING_MS).max().orElse(Now.LONG_AGO);
-    }
-
-    static boolean isSoonAfter(long time, long before) {
-        return time >= before && time - before <= Alarm.FLAPPING_MS;
-    }
-
-    private boolean isMuchWorse(Alarm.Evidence evidence, Alarm before) {
-        return book.ruleOf(before.source()).filter(rule -> rule.isWorseBy(1, evidence.worst(), before.evidence().worst())).isPresent();
-    }
-
-    /** Returns the steady time until which another all-clear for this key is held back. */
-    long allClearHeldUntil(AlarmKey key) {
-        return recoveries(key).mapToLong(last -> last.at(now) + Alarm.FLAPPING_MS).max().orElse(Now.LONG_AGO);
-    }
-
-    private Stream<LogbookEntry<Alarm>> recoveries(AlarmKey key) {
-        return cleared(key).filter(last -> last.event().field("recovered").equals("true"));
+        return Math.max(snoozedUntil(alarm), flapping.heldUntil(alarm));
     }
 
     /** Returns the steady time at which the rule's current or next daily window opens, or {@link Now#LONG_AGO} if it has no window. */

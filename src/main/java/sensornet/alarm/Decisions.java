@@ -144,7 +144,7 @@ final class Decisions {
     private boolean mayRepeatId(Alarm.Source source, boolean isLate) {
         // Later readings may show that the value kept going in and out of range. The resulting alarm would start at the same reading, and
         // so get the same id.
-        boolean mayGoOn = book.ruleOf(source).filter(Judge::canBeIntermittent).isPresent();
+        boolean mayGoOn = book.ruleOf(source).filter(OutOfRangeRatio::appliesTo).isPresent();
         boolean isPastOutage = isLate && source.sensor().isEmpty();
         boolean hasSeveralProbes = result.names.ids(source.sensor()).size() > 1;
         return mayGoOn || isPastOutage || hasSeveralProbes;
@@ -188,7 +188,7 @@ final class Decisions {
             allClear.awaitSensors(open.value().source());
             return partitionRecovery.endsAt();
         }
-        return Math.max(result.allClearHeldUntil(result.key(open.value())), partitionRecovery.awaitsReportUntil(open));
+        return Math.max(result.flapping.allClearHeldUntil(result.key(open.value())), partitionRecovery.awaitsReportUntil(open));
     }
 
     private void end(LogbookEntry<Alarm> open, Assessment.Ending ending) {

@@ -98,21 +98,12 @@ final class Judge {
         this.rule = rule;
         this.epoch = epoch;
         this.ended = ended;
-        share = canBeIntermittent(rule) ? new OutOfRangeRatio(rule) : null;
+        share = OutOfRangeRatio.appliesTo(rule) ? new OutOfRangeRatio(rule) : null;
     }
 
     /** Creates a judge that discards ended episodes, for callers that need only its current state and the result of {@link #take}. */
     Judge(Rule rule, Now epoch) {
         this(rule, epoch, any -> { });
-    }
-
-    /** Returns how far back earlier readings can affect whether the current reading breaks the rule. */
-    static long memoryMs(Rule rule) {
-        return (OutOfRangeRatio.WINDOWS + 1) * rule.forMs() + Spans.MINUTE;
-    }
-
-    static boolean canBeIntermittent(Rule rule) {
-        return rule.condition() instanceof Condition.Limits && rule.forMs() > 0 && rule.isAboutTemperature();
     }
 
     /**

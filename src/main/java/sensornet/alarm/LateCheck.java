@@ -80,7 +80,7 @@ final class LateCheck {
 
     private String describeSuppressed(WatchedSeries series, Rule rule, long alarmFrom) {
         Pass pass = new Pass(series, List.of(currentTerm(rule)), alarmFrom - Alarm.FLAPPING_MS, alarmFrom);
-        long replayFrom = pass.from - Alarm.FLAPPING_MS - Judge.memoryMs(rule);
+        long replayFrom = pass.from - Alarm.FLAPPING_MS - OutOfRangeRatio.memoryMs(rule);
         watched.reader.replay(series, replayFrom, sample -> values < VALUES_PER_STEP && pass.test(sample));
         Alarm.Source source = rule.source(series.owner.id, "");
         List<Excursion> suppressed = reported.neverReported(rule, source, pass.trials.getFirst().ended()).stream()
@@ -113,11 +113,11 @@ final class LateCheck {
             result.coldDefrosts(source).findAny().ifPresent(defrost -> findDuringDefrost(series, terms, defrost.snooze().at(now)));
             return Math.min(snoozed, now.steady() + Spans.MINUTE);
         }
-        long uploadDue = series.misdatedUpload().map(upload -> replayUpload(series, terms, upload)).orElse(Now.NEVER);
+        long uploadDue = series.misdated.upload().map(upload -> replayUpload(series, terms, upload)).orElse(Now.NEVER);
         if (uploadDue != Now.NEVER) {
             return Math.min(uploadDue, now.steady() + Spans.MINUTE);
         }
-        series.resolveMisdatedUpload();
+        series.misdated.noteRechecked();
         Pass pass = new Pass(series, terms);
         boolean reachedNewest = pass.from <= pass.to && watched.reader.replay(series, pass.from - pass.marginMs, pass);
         long next = Now.NEVER;
@@ -245,7 +245,8 @@ final class LateCheck {
             this.from = from;
             this.to = to;
             validForMs = series.validForMs(now);
-            marginMs = terms.stream().mapToLong(term -> Judge.memoryMs(term.rule())).max().orElseThrow() + series.silence().millis();
+            marginMs = terms.stream().mapToLong(term -> OutOfRangeRatio.memoryMs(term.rule())).max().orElseThrow()
+                    + series.silence().millis();
         }
 
         @Override
@@ -287,7 +288,7 @@ final class LateCheck {
         Rule rule = term.rule();
         Alarm.Source source = rule.source(series.owner.id, "");
         List<Excursion> open = reported.notRecentlyReported(rule, source, excursions);
-        long held = open.stream().mapToLong(excursion -> Math.max(result.lateHeldUntil(source, excursion.evidence()),
+        long held = open.stream().mapToLong(excursion -> Math.max(result.flapping.lateHeldUntil(source, excursion.evidence()),
                 excursion.reportableFrom(rule, excursion.end(), series.spans.since(), series.silence().paceMs())))
                 .min().orElse(Now.LONG_AGO);
         if (held > now.steady()) {

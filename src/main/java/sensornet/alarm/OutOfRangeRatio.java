@@ -27,6 +27,16 @@ final class OutOfRangeRatio {
         this.windowMs = WINDOWS * rule.forMs();
     }
 
+    /** Returns how far back earlier readings can affect whether the current reading breaks the rule. */
+    static long memoryMs(Rule rule) {
+        return (WINDOWS + 1) * rule.forMs() + Spans.MINUTE;
+    }
+
+    /** Returns whether the rule can have intermittent excursions. */
+    static boolean appliesTo(Rule rule) {
+        return rule.condition() instanceof Condition.Limits && rule.forMs() > 0 && rule.isAboutTemperature();
+    }
+
     /** Records that the sample's out-of-range value held during the given period. */
     void add(Sample sample, long from, long to) {
         Stretch last = stretches.peekLast();

@@ -110,7 +110,7 @@ final class ReportedExcursions {
 
     /** Returns whether the excursion began so soon after another alarm that the sensor counts as flapping. */
     boolean isFlapping(Alarm.Source source, Excursion excursion) {
-        return spans(source).stream().anyMatch(span -> Assessment.isSoonAfter(excursion.first().time(), span.to()));
+        return spans(source).stream().anyMatch(span -> Flapping.isSoonAfter(excursion.first().time(), span.to()));
     }
 
     /**
@@ -124,7 +124,7 @@ final class ReportedExcursions {
     /** Returns whether flapping leaves the excursion to an alarm that begins at {@code nextFrom} on the sensor's clock. */
     boolean isLeftTo(long nextFrom, Alarm.Source source, Excursion excursion) {
         boolean isShort = excursion.end() - excursion.since() <= Alarm.FLAPPING_MS;
-        return isShort && Assessment.isSoonAfter(nextFrom, excursion.last().time()) && isFlapping(source, excursion);
+        return isShort && Flapping.isSoonAfter(nextFrom, excursion.last().time()) && isFlapping(source, excursion);
     }
 
     private Collection<Covered> spans(Alarm.Source source) {

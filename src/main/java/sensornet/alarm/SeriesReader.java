@@ -226,7 +226,7 @@ final class SeriesReader {
     private Optional<Judge> replayed(WatchedSeries series, Rule rule, long alarmFrom, Now now) {
         long newest = series.newest().time();
         long validForMs = series.validForMs(now);
-        long span = newest - Math.min(alarmFrom, newest) + Judge.memoryMs(rule);
+        long span = newest - Math.min(alarmFrom, newest) + OutOfRangeRatio.memoryMs(rule);
         boolean mayWiden = true;
         for (int i = 0; span > 0; i++) {
             Judge judge = new Judge(rule, now);

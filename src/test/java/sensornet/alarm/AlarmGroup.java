@@ -268,4 +268,10 @@ final class AlarmGroup {
         taken = received.size();
         return news;
     }
+
+    /** Returns the text of each message that has raised an alarm about a value. */
+    List<String> valueAlarms() {
+        return received.stream().filter(notice -> notice.state() == Notice.State.RAISED && !notice.rule().endsWith("silent"))
+                .filter(notice -> !notice.sensor().isEmpty()).map(Notice::text).toList();
+    }
 }

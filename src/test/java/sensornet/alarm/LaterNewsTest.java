@@ -88,17 +88,12 @@ class LaterNewsTest {
         for (int hour = 0; hour < 10; hour++) {
             online(HOUR, -14 + 2 * hour);
         }
-        assertEquals(1, rings().size());
+        assertEquals(1, g.valueAlarms().size());
         online(24 * HOUR, 4);
         for (int hour = 1; hour <= 3; hour++) {
             online(HOUR, 4 + 2 * hour);
         }
         assertTold("raised", "is at 10 °C, above -15 °C since 2 Nov 06:05; it was reported at 4 °C");
-    }
-
-    private List<String> rings() {
-        return g.received.stream().filter(notice -> notice.state() == Notice.State.RAISED && !notice.rule().endsWith("silent"))
-                .filter(notice -> !notice.sensor().isEmpty()).map(Notice::text).toList();
     }
 
     @ParameterizedTest
@@ -116,7 +111,7 @@ class LaterNewsTest {
             g.ask((desk, now) -> desk.acknowledge("freezer", "", Double.NaN, now));
         }
         online(5 * MINUTE, 5);
-        assertEquals(3, rings().size());
+        assertEquals(3, g.valueAlarms().size());
         online((minutes - 30) * MINUTE, 5);
         assertFalse(g.sends.stream().anyMatch(send -> send.channel().id().equals("boss")));
         online(5 * MINUTE, 5);
@@ -276,7 +271,7 @@ class LaterNewsTest {
         g.start("a", "b", "c");
         online(HOUR, -20);
         assertEquals(told.isEmpty() ? List.of() : List.of("freezer " + told),
-                rings().stream().map(text -> text.replaceFirst(" from .*", "")).toList());
+                g.valueAlarms().stream().map(text -> text.replaceFirst(" from .*", "")).toList());
     }
 
     @ParameterizedTest
@@ -309,7 +304,7 @@ class LaterNewsTest {
             online(INTERVAL, -15.1);
             online(2 * INTERVAL, -14.9);
         }
-        assertEquals(1, rings().size());
+        assertEquals(1, g.valueAlarms().size());
     }
 
     @Test
@@ -331,7 +326,7 @@ class LaterNewsTest {
         g.ask((desk, now) -> desk.remove("other above -25", now));
         upload();
         online(HOUR, -20);
-        assertEquals(List.of(), rings());
+        assertEquals(List.of(), g.valueAlarms());
     }
 
     @Test
@@ -344,7 +339,7 @@ class LaterNewsTest {
         offline(2 * HOUR, 20);
         upload();
         online(HOUR, 20);
-        assertEquals(List.of("freezer was above -15 °C from 07:05 to 08:00; the worst was -12 °C"), rings());
+        assertEquals(List.of("freezer was above -15 °C from 07:05 to 08:00; the worst was -12 °C"), g.valueAlarms());
     }
 
     @Test
@@ -370,7 +365,8 @@ class LaterNewsTest {
         online(3 * HOUR, -13);
         online(HOUR, -20);
         assertEquals(List.of("freezer is at -13 °C, above -15 °C since 09:05",
-                "It got worse: freezer is at -13 °C, above -15 °C since 06:05; it was reported at -13 °C, and has reached 8 °C"), rings());
+                "It got worse: freezer is at -13 °C, above -15 °C since 06:05; it was reported at -13 °C, and has reached 8 °C"),
+                g.valueAlarms());
         assertTold("cleared", "after 6 h 30 min above -15 °C; the worst was 8 °C");
     }
 
@@ -380,7 +376,7 @@ class LaterNewsTest {
         online(25 * MINUTE, -5);
         online(10 * MINUTE, -14);
         online(40 * MINUTE, -5);
-        assertEquals(1, rings().size());
+        assertEquals(1, g.valueAlarms().size());
     }
 
     @Test
