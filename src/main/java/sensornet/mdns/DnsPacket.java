@@ -1,27 +1,31 @@
 package sensornet.mdns;
 
-import java.nio.BufferUnderflowException;
+import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.NSECRecord;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Opcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.TextParseException;
+import org.xbill.DNS.Type;
 
 /** A received DNS packet, classified by what it says about one host name. Also encodes the answers and probes for that name. */
 sealed interface DnsPacket {
     /** The records' time to live, in seconds. It is short, so that a client that misses an announcement soon asks again. */
     int TTL = 5;
-    int TYPE_A = 1;
-    int TYPE_TXT = 16;
-    int TYPE_AAAA = 28;
-    int TYPE_NSEC = 47;
-    int TYPE_ANY = 255;
-    int CLASS_IN = 1;
     /** The bit in a DNS record's class field that makes clients replace their cached records. */
     int CACHE_FLUSH = 0x8000;
-    int RESPONSE = 0x8000;
-    int AUTHORITATIVE = 0x0400;
-    int OPCODE = 0x7800;
-    int MAX_NAME = 255;
+    Set<Integer> ADDRESS_QUESTIONS = Set.of(Type.A, Type.AAAA, Type.ANY);
     /** The prefix of the TXT record that identifies the sender's group. */
     String MARK_PREFIX = "sensornet=";
 
@@ -41,139 +45,101 @@ sealed interface DnsPacket {
     record Other() implements DnsPacket {
     }
 
-    /** Parses the packet, which must extend from the start of the buffer to its limit. */
+    /** Parses the buffer's remaining bytes. Never throws. */
     static DnsPacket read(ByteBuffer in, String name) {
         try {
-            int id = in.getChar();
-            int flags = in.getChar();
-            int questions = in.getChar();
-            int answers = in.getChar();
-            int authorities = in.getChar();
-            int additional = in.getChar();
-            DnsPacket asked = new Other();
-            if ((flags & OPCODE) != 0) {
-                return asked;
-            }
-            for (int i = 0; i < questions; i++) {
-                boolean isOurs = readName(in).equalsIgnoreCase(name);
-                int type = in.getChar();
-                in.getChar();
-                boolean asksForAddress = type == TYPE_A || type == TYPE_AAAA || type == TYPE_ANY;
-                if (isOurs && asksForAddress && asked instanceof Other) {
-                    asked = new Question(id, type);
-                }
-            }
-            if ((flags & RESPONSE) != 0) {
-                return readClaimant(in, name, 0, answers + authorities + additional).<DnsPacket>map(Answer::new).orElseGet(Other::new);
-            }
-            return readClaimant(in, name, answers, authorities).<DnsPacket>map(Probe::new).orElse(asked);
-        } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException malformed) {
+            return classify(new Message(in), Name.fromString(name, Name.root));
+        } catch (IOException | RuntimeException malformed) {
+            // dnsjava parses every type of record, and rejects some contents with unchecked exceptions.
             return new Other();
         }
     }
 
-    /**
-     * Reads DNS records, and returns the host that they give for the name, if any. The first {@code skipped} records are ignored: in a
-     * query, they are the sender's cached answers and not a claim to the name.
-     */
-    private static Optional<Claimant> readClaimant(ByteBuffer in, String name, int skipped, int records) {
+    private static DnsPacket classify(Message message, Name name) {
+        if (message.getHeader().getOpcode() != Opcode.QUERY) {
+            return new Other();
+        }
+        if (message.getHeader().getFlag(Flags.QR)) {
+            List<Record> claims = recordsOf(name, message, Section.ANSWER, Section.AUTHORITY, Section.ADDITIONAL);
+            return claimant(claims).<DnsPacket>map(Answer::new).orElseGet(Other::new);
+        }
+        // The answer section of a query holds the sender's cached answers, which are not a claim to the name.
+        Optional<Claimant> prober = claimant(recordsOf(name, message, Section.AUTHORITY));
+        if (prober.isPresent()) {
+            return new Probe(prober.get());
+        }
+        for (Record question : recordsOf(name, message, Section.QUESTION)) {
+            if (ADDRESS_QUESTIONS.contains(question.getType())) {
+                return new Question(message.getHeader().getID(), question.getType());
+            }
+        }
+        return new Other();
+    }
+
+    /** Ignores the records' class, because mDNS uses its top bit to flush caches and to ask for a unicast response. */
+    private static List<Record> recordsOf(Name name, Message message, int... sections) {
+        return IntStream.of(sections).mapToObj(message::getSection).flatMap(List::stream)
+                .filter(record -> record.getName().equals(name)).toList();
+    }
+
+    /** Returns the host that the records give, if any. An address with a TTL of 0 is a goodbye and not a claim. */
+    private static Optional<Claimant> claimant(List<Record> records) {
         Integer address = null;
         String mark = "";
-        for (int i = 0; i < skipped + records; i++) {
-            boolean counts = readName(in).equalsIgnoreCase(name) && i >= skipped;
-            int type = in.getChar();
-            in.getChar();
-            boolean isGoodbye = in.getInt() == 0;
-            int length = in.getChar();
-            ByteBuffer data = in.slice(in.position(), length);
-            in.position(in.position() + length);
-            if (counts && type == TYPE_A && !isGoodbye) {
-                address = data.getInt();
-            } else if (counts && type == TYPE_TXT) {
-                String text = StandardCharsets.ISO_8859_1.decode(data).toString();
-                mark = text.startsWith(MARK_PREFIX, 1) ? text.substring(1 + MARK_PREFIX.length()) : mark;
+        for (Record record : records) {
+            if (record instanceof ARecord a && a.getTTL() > 0) {
+                address = ByteBuffer.wrap(a.rdataToWireCanonical()).getInt();
+            } else if (record instanceof TXTRecord txt) {
+                String text = String.join("", txt.getStrings());
+                mark = text.startsWith(MARK_PREFIX) ? text.substring(MARK_PREFIX.length()) : mark;
             }
         }
         return address == null ? Optional.empty() : Optional.of(new Claimant(address, mark));
     }
 
-    /** Reads a DNS name, following compression pointers. The step limit guards against pointer loops. */
-    private static String readName(ByteBuffer in) {
-        StringBuilder name = new StringBuilder();
-        ByteBuffer at = in;
-        for (int steps = 0; steps < MAX_NAME && name.length() <= MAX_NAME; steps++) {
-            int length = at.get() & 0xff;
-            if (length == 0) {
-                return name.toString();
-            }
-            if (length >= 0xc0) {
-                int target = (length & 0x3f) << 8 | at.get() & 0xff;
-                at = in.duplicate().position(target);
-            } else {
-                byte[] label = new byte[length];
-                at.get(label);
-                name.append(name.isEmpty() ? "" : ".").append(new String(label, StandardCharsets.ISO_8859_1));
-            }
-        }
-        throw new IllegalArgumentException("a name without an end");
+    /** Encodes a multicast answer. It has an NSEC record, so that clients do not wait for an IPv6 address. */
+    static byte[] answer(String name, Claimant self) throws TextParseException {
+        Name owner = Name.fromString(name, Name.root);
+        int flushing = DClass.IN | CACHE_FLUSH;
+        Message message = response(0);
+        message.addRecord(address(owner, flushing, self), Section.ANSWER);
+        message.addRecord(new TXTRecord(owner, flushing, TTL, MARK_PREFIX + self.mark()), Section.ADDITIONAL);
+        message.addRecord(new NSECRecord(owner, flushing, TTL, owner, new int[] {Type.A, Type.TXT}), Section.ADDITIONAL);
+        return message.toWire();
     }
 
-    /**
-     * Encodes an answer. A multicast answer has an NSEC record, so that clients do not wait for an IPv6 address.
-     *
-     * @param oneShot the question of a simple resolver, which expects it repeated in the answer; null for a multicast answer
-     */
-    static byte[] answer(String name, Claimant self, Question oneShot) {
-        ByteBuffer out = ByteBuffer.allocate(6 * MAX_NAME);
-        byte[] labels = labels(name);
-        boolean multicast = oneShot == null;
-        boolean hasAddress = multicast || oneShot.type() != TYPE_AAAA;
-        out.putChar((char) (multicast ? 0 : oneShot.id())).putChar((char) (RESPONSE | AUTHORITATIVE));
-        out.putChar((char) (multicast ? 0 : 1)).putChar((char) (hasAddress ? 1 : 0)).putChar((char) 0).putChar((char) (multicast ? 2 : 0));
-        if (!multicast) {
-            out.put(labels).putChar((char) oneShot.type()).putChar((char) CLASS_IN);
+    /** Encodes the answer to a simple resolver, which expects its question repeated, and does not know the cache-flush bit. */
+    static byte[] unicastAnswer(String name, Claimant self, Question question) throws TextParseException {
+        Name owner = Name.fromString(name, Name.root);
+        Message message = response(question.id());
+        message.addRecord(Record.newRecord(owner, question.type(), DClass.IN), Section.QUESTION);
+        if (question.type() != Type.AAAA) {
+            message.addRecord(address(owner, DClass.IN, self), Section.ANSWER);
         }
-        char recordClass = (char) (multicast ? CLASS_IN | CACHE_FLUSH : CLASS_IN);
-        if (hasAddress) {
-            putAddress(out.put(labels), recordClass, self);
-        }
-        if (multicast) {
-            putMark(out.put(labels), recordClass, self);
-            byte[] onlyAAndTxt = {0, 3, 0x40, 0, (byte) 0x80};
-            out.put(labels).putChar((char) TYPE_NSEC).putChar(recordClass).putInt(TTL).putChar((char) (labels.length + onlyAAndTxt.length))
-                    .put(labels).put(onlyAAndTxt);
-        }
-        return Arrays.copyOf(out.array(), out.position());
+        return message.toWire();
     }
 
     /**
      * Encodes a probe, the query that checks whether the name is free. It requests a multicast answer, because the system's mDNS daemon
      * (Avahi) shares the port, and a unicast answer might be delivered only to that daemon.
      */
-    static byte[] probe(String name, Claimant self) {
-        ByteBuffer out = ByteBuffer.allocate(6 * MAX_NAME);
-        byte[] labels = labels(name);
-        out.putInt(0).putChar((char) 1).putChar((char) 0).putChar((char) 2).putChar((char) 0);
-        out.put(labels).putChar((char) TYPE_ANY).putChar((char) CLASS_IN);
-        putAddress(out.put(labels), (char) CLASS_IN, self);
-        putMark(out.put(labels), (char) CLASS_IN, self);
-        return Arrays.copyOf(out.array(), out.position());
+    static byte[] probe(String name, Claimant self) throws TextParseException {
+        Name owner = Name.fromString(name, Name.root);
+        Message message = new Message(0);
+        message.addRecord(Record.newRecord(owner, Type.ANY, DClass.IN), Section.QUESTION);
+        message.addRecord(address(owner, DClass.IN, self), Section.AUTHORITY);
+        message.addRecord(new TXTRecord(owner, DClass.IN, TTL, MARK_PREFIX + self.mark()), Section.AUTHORITY);
+        return message.toWire();
     }
 
-    private static void putAddress(ByteBuffer out, char recordClass, Claimant self) {
-        out.putChar((char) TYPE_A).putChar(recordClass).putInt(TTL).putChar((char) Integer.BYTES).putInt(self.address());
+    private static Message response(int id) {
+        Message message = new Message(id);
+        message.getHeader().setFlag(Flags.QR);
+        message.getHeader().setFlag(Flags.AA);
+        return message;
     }
 
-    private static void putMark(ByteBuffer out, char recordClass, Claimant self) {
-        byte[] text = (MARK_PREFIX + self.mark()).getBytes(StandardCharsets.ISO_8859_1);
-        out.putChar((char) TYPE_TXT).putChar(recordClass).putInt(TTL).putChar((char) (1 + text.length)).put((byte) text.length).put(text);
-    }
-
-    private static byte[] labels(String name) {
-        ByteBuffer out = ByteBuffer.allocate(name.length() + 2);
-        for (String label : name.split("\\.")) {
-            out.put((byte) label.length()).put(label.getBytes(StandardCharsets.US_ASCII));
-        }
-        return out.array();
+    private static Record address(Name owner, int recordClass, Claimant self) {
+        return new ARecord(owner, recordClass, TTL, ByteBuffer.allocate(Integer.BYTES).putInt(self.address()).array());
     }
 }

@@ -1,5 +1,7 @@
 package sensornet.mdns;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -16,13 +18,15 @@ public final class DnsFuzz {
     }
 
     public static void fuzzerTestOneInput(byte[] packet) {
-        if (DnsPacket.read(ByteBuffer.wrap(packet), NAME) instanceof DnsPacket.Question question
-                && DnsPacket.read(ByteBuffer.wrap(DnsPacket.answer(NAME, HOST, question)), NAME) instanceof DnsPacket.Question) {
-            throw new AssertionError("two members would answer each other for ever");
+        if (DnsPacket.read(ByteBuffer.wrap(packet), NAME) instanceof DnsPacket.Question question) {
+            byte[] answer = assertDoesNotThrow(() -> DnsPacket.unicastAnswer(NAME, HOST, question));
+            if (DnsPacket.read(ByteBuffer.wrap(answer), NAME) instanceof DnsPacket.Question) {
+                throw new AssertionError("two members would answer each other for ever");
+            }
         }
     }
 
     public static List<byte[]> seeds() {
-        return List.of(QUESTIONS.clone(), DnsPacket.answer(NAME, HOST, null), DnsPacket.probe(NAME, HOST));
+        return assertDoesNotThrow(() -> List.of(QUESTIONS.clone(), DnsPacket.answer(NAME, HOST), DnsPacket.probe(NAME, HOST)));
     }
 }

@@ -42,6 +42,7 @@ class JarContentsIT {
     private static final Path JAR = Path.of("target", "peer.jar");
     private static final Path BILL = Path.of("target", "bom.json");
     private static final Path BRIDGES_JAR = Path.of("target", "peer-bridges.jar");
+    private static final Path MAVEN_ARTIFACT = Path.of("target", "without-libraries.jar");
     private static final Path BRIDGES_BILL = Path.of("target", "bom-bridges.json");
     private static final String BRIDGES_TITLE = "## Only in peer-bridges.jar";
 
@@ -50,12 +51,15 @@ class JarContentsIT {
             "com/opencsv/", "org/apache/commons/lang3/", "io/prometheus/", "jakarta/mail/", "jakarta/activation/", "org/eclipse/angus/",
             "org/dhatim/fastexcel/", "com/github/rzymek/opczip/", "com/fasterxml/aalto/", "org/codehaus/stax2/",
             "org/apache/commons/compress/", "org/apache/commons/codec/", "org/apache/commons/io/", "io/nayuki/qrcodegen/",
-            "org/apache/hc/core5/");
+            "org/apache/hc/core5/", "org/xbill/DNS/");
     private static final List<String> BRIDGES_PACKAGES = List.of("com/hivemq/", "dagger/", "io/netty/", "io/reactivex/", "javax/inject/",
             "org/apache/kafka/", "org/intellij/lang/annotations/", "org/jctools/", "org/jetbrains/annotations/", "org/reactivestreams/");
 
     /** What opencsv would take a column of an SQL result with. Its library is left out; nothing here calls it. */
     private static final String FOR_SQL_RESULTS = "com.opencsv.ResultSetHelperService";
+
+    /** dnsjava's resolver. Parts of it are left out; nothing here calls it. */
+    private static final String FOR_DNS_LOOKUPS = "org.xbill.DNS.Lookup";
 
     /** Checked also where the program loads them by name. */
     private static final Set<String> ENTRY_POINTS = Set.of("jakarta.mail.Session", "org.eclipse.angus.mail.smtp.SMTPSSLTransport",
@@ -175,9 +179,22 @@ class JarContentsIT {
             assertTrue(text(jar, "META-INF/licenses/MIT-qrcodegen.txt").contains("Project Nayuki"));
             assertTrue(text(jar, "META-INF/licenses/EDL-1.0.txt").contains("Eclipse Foundation"));
             assertTrue(text(jar, "META-INF/licenses/BSD-2-Clause-stax2.txt").contains("FasterXML"));
+            assertTrue(text(jar, "META-INF/licenses/BSD-3-Clause-dnsjava.txt").contains("Brian Wellington"));
             assertTrue(text(jar, "META-INF/NOTICE").contains("Jakarta Mail"));
             assertTrue(text(jar, "META-INF/NOTICE").contains("Apache Commons Lang"));
             assertTrue(text(jar, "page/charts/uPlot.LICENSE").contains("MIT"));
+        }
+    }
+
+    @Test
+    void eachJarHasDnsjavaButCannotReplaceNameResolutionOrReadResolvConf() throws IOException {
+        for (Path path : List.of(JAR, BRIDGES_JAR, MAVEN_ARTIFACT)) {
+            try (JarFile jar = new JarFile(path.toFile())) {
+                List<String> names = jar.stream().map(ZipEntry::getName).toList();
+                assertEquals(1, names.stream().filter(name -> name.endsWith("/NSECRecord.class")).count(), path.toString());
+                assertEquals(List.of(), names.stream().filter(name -> name.matches(".*(InetAddressResolver|NameService|ResolvConf).*"))
+                        .filter(name -> !name.startsWith("io/netty/")).toList(), path.toString());
+            }
         }
     }
 
@@ -208,7 +225,7 @@ class JarContentsIT {
         List<String> broken = new ArrayList<>();
         while (!toVisit.isEmpty()) {
             String user = toVisit.poll();
-            if (user.equals(FOR_SQL_RESULTS) || FOR_OTHER_FORMATS.stream().anyMatch(user::startsWith)) {
+            if (user.equals(FOR_SQL_RESULTS) || user.equals(FOR_DNS_LOOKUPS) || FOR_OTHER_FORMATS.stream().anyMatch(user::startsWith)) {
                 continue;
             }
             for (String used : uses.getOrDefault(user, Set.of())) {
