@@ -3,7 +3,7 @@ package sensornet.base;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Maps that stay small whatever others send: when one is full, the entry that was put in first makes room. */
+/** Maps that stay small whatever others send: when one is full, its oldest entry makes room. */
 public final class BoundedMap {
     private BoundedMap() {
     }
@@ -14,7 +14,16 @@ public final class BoundedMap {
      * @param capacity how many entries it holds at most, above 0
      */
     public static <K, V> Map<K, V> of(int capacity) {
-        return new LinkedHashMap<>() {
+        return create(capacity, false);
+    }
+
+    /** Like {@link #of}, but getting or putting a key makes it the youngest, so the least recently used entry makes room. */
+    public static <K, V> Map<K, V> lru(int capacity) {
+        return create(capacity, true);
+    }
+
+    private static <K, V> Map<K, V> create(int capacity, boolean isAccessOrder) {
+        return new LinkedHashMap<>(16, 0.75f, isAccessOrder) {
             @Override
             protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
                 return size() > capacity;

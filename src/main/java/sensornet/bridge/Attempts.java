@@ -2,17 +2,17 @@ package sensornet.bridge;
 
 import java.io.IOException;
 import java.util.concurrent.ThreadLocalRandom;
+import sensornet.base.Backoff;
 import sensornet.cli.UsageException;
 
 /** Begins again whenever the target has failed, with pauses that grow as long as nothing works. One thread. */
 public final class Attempts {
-    private static final long FIRST_PAUSE_MS = 1_000;
-    private static final long LONGEST_PAUSE_MS = 30_000;
+    private static final Backoff PAUSE_MS = Backoff.doubling(1_000, 30_000);
 
     private final boolean once;
     private final ProgressLine line;
     private boolean accepted;
-    private long pause = FIRST_PAUSE_MS;
+    private long pause = PAUSE_MS.first();
 
     /** Sends readings until the end of the record, or for ever. */
     public interface Attempt {
@@ -28,7 +28,7 @@ public final class Attempts {
     /** The target has accepted this bridge. So whatever it refuses later may well be mended while this waits. */
     public void accepted() {
         accepted = true;
-        pause = FIRST_PAUSE_MS;
+        pause = PAUSE_MS.first();
     }
 
     /** Returns when an attempt does. */
@@ -44,7 +44,7 @@ public final class Attempts {
                 line.failed(e.getMessage());
             }
             Pause.ofMillis(pause / 2 + ThreadLocalRandom.current().nextLong(pause / 2));
-            pause = Math.min(2 * pause, LONGEST_PAUSE_MS);
+            pause = PAUSE_MS.after(pause);
         }
     }
 }

@@ -3,6 +3,7 @@ package sensornet.logbook;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import sensornet.base.Backoff;
 import sensornet.group.GroupView;
 import sensornet.model.IdRange;
 import sensornet.model.Member;
@@ -17,8 +18,7 @@ import sensornet.wire.Message;
 final class Exchange {
     /** After this long without progress, this peer stops waiting to catch up, so that a stalled partner cannot block alarms. */
     static final long STALL_TIMEOUT_MS = 10_000;
-    private static final long FIRST_RETRY_MS = 1_000;
-    private static final long MAX_RETRY_MS = 8_000;
+    private static final Backoff RETRY_MS = Backoff.doubling(1_000, 8_000);
     private static final int PAGE = 1_024;
     private static final int MAX_RECEIPTS = 64;
     /** The highest origin, unsigned. */
@@ -61,7 +61,7 @@ final class Exchange {
     /** The last time at which the partner acknowledged new events, or had none left to acknowledge. */
     private long answeredAt;
 
-    private long retryMs = FIRST_RETRY_MS;
+    private long retryMs = RETRY_MS.first();
     private long retryAt;
 
     Exchange(GroupView group, Replication replication, EventLog log, Member partner) {
@@ -268,8 +268,8 @@ final class Exchange {
     boolean onTick() {
         if (complete && acknowledged == log.end()) {
             resetRetry();
-        } else if (group.now() >= Math.max(retryAt, progressAt + FIRST_RETRY_MS)) {
-            retryMs = Math.min(MAX_RETRY_MS, 2 * retryMs);
+        } else if (group.now() >= Math.max(retryAt, progressAt + RETRY_MS.first())) {
+            retryMs = RETRY_MS.after(retryMs);
             retryAt = group.now() + retryMs;
             repeat(true);
         }
@@ -280,7 +280,7 @@ final class Exchange {
 
     private void resetRetry() {
         answeredAt = group.now();
-        retryMs = FIRST_RETRY_MS;
+        retryMs = RETRY_MS.first();
         retryAt = group.now() + retryMs;
     }
 }

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import sensornet.base.BoundedMap;
 import sensornet.base.Counters;
 import sensornet.base.RateLimitedLog;
 import sensornet.model.Member;
@@ -37,14 +38,7 @@ final class DatagramFilter {
     private final RateLimitedLog log;
     private final Map<InetSocketAddress, int[]> sources = new LinkedHashMap<>();
     /** Senders that were let through and cost no further dial; the one that was silent for longest is forgotten first. */
-    private final Map<Member, Boolean> known = new LinkedHashMap<>(64, 0.75f, true) {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Member, Boolean> eldest) {
-            return size() > MAX_KNOWN;
-        }
-    };
+    private final Map<Member, Boolean> known = BoundedMap.lru(MAX_KNOWN);
     private final Map<InetAddress, int[]> strangers = new HashMap<>();
     private long window;
     private int all;

@@ -1,10 +1,11 @@
 package sensornet.net;
 
 import java.net.InetSocketAddress;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import sensornet.base.Backoff;
+import sensornet.base.BoundedMap;
 import sensornet.model.Identity;
 
 /**
@@ -17,7 +18,7 @@ final class DialGate {
     static final int MAX_ADDRESSES = 1_024;
     /** Short, because a member that was never reached may have been behind a network cut that is over. */
     static final long MAX_WAIT_MS = 2_000;
-    private static final long FIRST_WAIT_MS = 20;
+    private static final Backoff WAIT_MS = new Backoff(20, 4, MAX_WAIT_MS);
     private static final long BUSY_MS = 50;
 
     private static final class Address {
@@ -28,15 +29,7 @@ final class DialGate {
     }
 
     private final LongSupplier nanos;
-    /** In the order of use: the least recently used one is forgotten first. */
-    private final Map<InetSocketAddress, Address> addresses = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<InetSocketAddress, Address> eldest) {
-            return size() > MAX_ADDRESSES;
-        }
-    };
+    private final Map<InetSocketAddress, Address> addresses = BoundedMap.lru(MAX_ADDRESSES);
 
     DialGate(LongSupplier nanos) {
         this.nanos = nanos;
@@ -75,7 +68,7 @@ final class DialGate {
                 }
                 if (!known) {
                     address.busy = false;
-                    address.waitMs = found ? 0 : Math.min(MAX_WAIT_MS, Math.max(FIRST_WAIT_MS, 4 * address.waitMs));
+                    address.waitMs = found ? 0 : WAIT_MS.after(address.waitMs);
                     address.notBefore = nanos.getAsLong() + address.waitMs * 1_000_000;
                 }
             }

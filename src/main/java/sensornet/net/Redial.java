@@ -2,6 +2,7 @@ package sensornet.net;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sensornet.base.Backoff;
 import sensornet.model.Member;
 
 /**
@@ -14,8 +15,7 @@ final class Redial {
     /** Between the two signs that prove a death. */
     static final long REFUSED_AGAIN_MS = 20;
     /** Short: a process that is just being killed still accepts connections, and resets them, for some milliseconds. */
-    private static final long BACKOFF_MIN_MS = 4;
-    private static final long BACKOFF_MAX_MS = 1_000;
+    private static final Backoff BACKOFF_MS = Backoff.doubling(4, 1_000);
     private static final Logger LOG = LoggerFactory.getLogger(Redial.class);
 
     private final Dialer dialer;
@@ -50,7 +50,7 @@ final class Redial {
     void begin(boolean ended) {
         this.ended = ended;
         signs = ended ? 1 : 0;
-        backoff = BACKOFF_MIN_MS;
+        backoff = BACKOFF_MS.first();
     }
 
     /** The time of the next attempt, in {@link System#nanoTime}. */
@@ -78,7 +78,7 @@ final class Redial {
             return new Attempt(null, "answered by " + other.actual());
         } else if (result instanceof DialResult.HelloRefused rejected) {
             tellRejected(rejected.reason());
-            notBefore(BACKOFF_MAX_MS);
+            notBefore(BACKOFF_MS.max());
         } else if (result instanceof DialResult.NotNow later) {
             dialer.counters().count("dial_deferred");
             notBefore(later.ms());
@@ -89,7 +89,7 @@ final class Redial {
             notBefore(backoff);
         }
         signs = ended ? 1 : 0;
-        backoff = Math.min(BACKOFF_MAX_MS, backoff * 2);
+        backoff = BACKOFF_MS.after(backoff);
         return Attempt.NEITHER;
     }
 

@@ -16,4 +16,14 @@ class BoundedMapTest {
         map.put("c", 4);
         assertEquals(List.of("b", "c"), List.copyOf(map.keySet()));
     }
+
+    @Test
+    void fullLruMapForgetsTheLeastRecentlyUsedEntry() {
+        Map<String, Integer> map = BoundedMap.lru(2);
+        map.put("a", 1);
+        map.put("b", 2);
+        map.get("a");
+        map.put("c", 3);
+        assertEquals(List.of("a", "c"), List.copyOf(map.keySet()));
+    }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import sensornet.alarm.Notice;
+import sensornet.base.Backoff;
 import sensornet.base.BoundedMap;
 import sensornet.internal.message.Errand;
 import sensornet.logbook.Edit;
@@ -23,11 +24,9 @@ final class ConnectionCheck {
     private static final long FIRST_DELAY_MS = 5_000;
     private static final long SOON_MS = 2_000;
     private static final long DAY_MS = 86_400_000;
-    private static final long RETRY_MS = 10_000;
-    private static final long MAX_RETRY_MS = 60_000;
-    /** The longest backoff after {@code REFUSED}. Repeating a wrong password can get the hosts' shared IP address banned. */
-    private static final long MAX_REFUSED_MS = 3_600_000;
-    private static final int REFUSED_GROWTH = 6;
+    private static final Backoff RETRY_MS = Backoff.doubling(10_000, 60_000);
+    /** The backoff after {@code REFUSED}. Repeating a wrong password can get the hosts' shared IP address banned. */
+    private static final Backoff REFUSED_MS = new Backoff(RETRY_MS.max(), 6, 3_600_000);
     private static final int MAX_TESTS = 1_000;
     private static final SendProblem UNCHECKED = SendProblem.of("has not proved its way to the channel");
 
@@ -184,9 +183,8 @@ final class ConnectionCheck {
                 case FORBIDDEN -> DAY_MS;
                 // Back off, since repeated logins get a host banned. But recheck a 404 soon: it may come from a proxy whose server is
                 // restarting, and the fault can stop the pings.
-                case REFUSED -> result.problem().reason() == SendProblem.Reason.NOT_FOUND ? MAX_RETRY_MS
-                        : Math.clamp(backoffMs * REFUSED_GROWTH, MAX_RETRY_MS, MAX_REFUSED_MS);
-                default -> Math.clamp(backoffMs * 2, RETRY_MS, MAX_RETRY_MS);
+                case REFUSED -> result.problem().reason() == SendProblem.Reason.NOT_FOUND ? RETRY_MS.max() : REFUSED_MS.after(backoffMs);
+                default -> RETRY_MS.after(backoffMs);
             };
             dueAt = now + Math.max(backoffMs, Turn.holdMs(result));
         }
@@ -216,7 +214,8 @@ final class ConnectionCheck {
      */
     void checkSoonAfter(SendResult result, long now) {
         boolean isFirstFailure = !result.isSent() && backoffMs == 0;
-        boolean mayAskSoon = result.verdict() != Verdict.FORBIDDEN && !result.problem().isRateLimited() && Turn.holdMs(result) < RETRY_MS;
+        boolean mayAskSoon = result.verdict() != Verdict.FORBIDDEN && !result.problem().isRateLimited()
+                && Turn.holdMs(result) < RETRY_MS.first();
         if (isFirstFailure && mayAskSoon) {
             checkBy(now + SOON_MS);
         }

@@ -20,7 +20,7 @@ import sensornet.sensor.text.ProgramLines;
 
 /**
  * The source {@code follow:COMMAND}: a program that keeps running and prints one reading a line. When it ends it is
- * started again, after a longer wait each time (see {@link Backoff}). Its lines are read only as fast as the group
+ * started again, after a longer wait each time (see {@link RestartDelay}). Its lines are read only as fast as the group
  * accepts them, so a full pipe slows the program down.
  */
 public final class FollowSource implements SensorSource {
@@ -42,7 +42,7 @@ public final class FollowSource implements SensorSource {
     private final ProgramLines lines;
     private final Spells spells;
     private final Sleep sleep;
-    private final Backoff backoff = new Backoff();
+    private final RestartDelay backoff = new RestartDelay();
     private final SensorProgram runs;
     /** Of all programs before the last. */
     private long badLines;

@@ -31,7 +31,7 @@ public final class SerialSource implements SensorSource {
     private final Spells spells;
     private final ProgramLines lines;
     private final SensorProgram runs;
-    private Backoff backoff = new Backoff();
+    private RestartDelay backoff = new RestartDelay();
     /** The number of bad lines received before the port was last opened. */
     private long badLines;
     private LinePump running;
@@ -54,7 +54,7 @@ public final class SerialSource implements SensorSource {
         while (!runs.isStopped()) {
             Duration pause = RETRY_INTERVAL;
             if (!device.canRead()) {
-                backoff = new Backoff();
+                backoff = new RestartDelay();
                 report(device.exists() ? "may not be read: add this user to the group dialout" + Sandbox.hint()
                         : "is not there; it is opened when it appears. 'peer sensors' lists the ports");
             } else {

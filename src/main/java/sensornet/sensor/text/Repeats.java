@@ -2,9 +2,9 @@ package sensornet.sensor.text;
 
 import java.time.Duration;
 import java.time.OffsetDateTime;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
+import sensornet.base.BoundedMap;
 import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.Reception;
 
@@ -20,12 +20,7 @@ final class Repeats {
     private record Recorded(String values, OffsetDateTime at) {
     }
 
-    private final Map<String, Recorded> last = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Recorded> eldest) {
-            return size() > MOST;
-        }
-    };
+    private final Map<String, Recorded> last = BoundedMap.lru(MOST);
     private long count;
 
     boolean isRepeat(Reading reading, Duration window) {

@@ -110,7 +110,7 @@ class FollowSourceTest {
 
     @Test
     void aProgramThatRanWellForAWhileStartsAnew() {
-        Backoff backoff = new Backoff();
+        RestartDelay backoff = new RestartDelay();
         backoff.after(Duration.ZERO);
         backoff.after(Duration.ofSeconds(59));
         assertEquals(Duration.ofSeconds(4), backoff.after(Duration.ofSeconds(1)));
