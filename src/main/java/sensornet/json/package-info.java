@@ -1,2 +1,2 @@
-/** A small JSON reader and writer, for the HTTP API, device messages and imports. Start with {@link sensornet.json.JsonReader}. */
+/** Adapts Gson for the HTTP API, device messages and imports. Start with {@link sensornet.json.JsonReader}. */
 package sensornet.json;

@@ -1,56 +1,55 @@
 package sensornet.listen;
 
+import java.io.IOException;
 import java.util.regex.Pattern;
+import org.apache.commons.io.function.IOSupplier;
+import sensornet.json.JsonReader;
 
 /** Converts a JSON array of objects to one object per line, without building a parse tree for a large batch. */
-final class JsonList {
+final class JsonList implements JsonReader.Visitor {
     private static final Pattern START = Pattern.compile("\\s*+\\[\\s*+\\{");
 
-    private JsonList() {
+    private final StringBuilder lines = new StringBuilder();
+    private final String text;
+    private int at;
+
+    private JsonList(String text) {
+        this.text = text;
     }
 
     static boolean is(String text) {
         return START.matcher(text).lookingAt();
     }
 
-    /** Splits the array into lines. Only its outer structure is checked here; the line parser validates each object. */
     static String lines(String text) {
-        String list = text.strip();
-        StringBuilder lines = new StringBuilder(list.length());
-        int depth = 0;
-        boolean inString = false;
-        for (int i = 1; i < list.length() - 1; i++) {
-            char c = list.charAt(i);
-            if (inString && c == '\\') {
-                lines.append(c).append(list.charAt(++i));
-            } else if (inString || c == '"') {
-                inString ^= c == '"';
-                lines.append(c);
-            } else if (depth == 0 && !isAllowedBetweenObjects(c)) {
-                throw broken();
-            } else if (depth == 0 && c == ',') {
-                lines.append('\n');
-            } else {
-                depth += changeOfDepth(c);
-                lines.append(c < ' ' ? ' ' : c); // Replace line breaks, so that each object stays on one line.
-            }
-        }
-        if (depth != 0 || inString || !list.endsWith("]")) {
+        JsonList list = new JsonList(text.strip());
+        try {
+            JsonReader.visitNext(list::next, list);
+        } catch (IOException | IllegalArgumentException e) {
             throw broken();
         }
-        return lines.toString();
+        if (list.next() >= 0) {
+            throw broken();
+        }
+        return list.lines.toString();
     }
 
-    private static boolean isAllowedBetweenObjects(char c) {
-        return c <= ' ' || c == ',' || c == '{';
+    private int next() {
+        return at < text.length() ? text.charAt(at++) : -1;
     }
 
-    private static int changeOfDepth(char c) {
-        return switch (c) {
-            case '{', '[' -> 1;
-            case '}', ']' -> -1;
-            default -> 0;
-        };
+    @Override
+    public void element(IOSupplier<Object> object) throws IOException {
+        int start = at - 1;
+        object.get();
+        lines.append(text.substring(start, at).replace('\n', ' ').replace('\r', ' ')).append('\n');
+    }
+
+    @Override
+    public void other(String name, Object value) {
+        if (value != null) { // Gson reads a comma before the closing bracket as null.
+            throw broken();
+        }
     }
 
     private static Rejection broken() {

@@ -62,7 +62,8 @@ class FileFormatsTest {
         Path file = Files.writeString(directory.resolve("s.csv"), "time,temp\n" + "2025-01-01T00:00Z,1\n".repeat(3));
         long[] left = {1};
         try (InputFile input = new InputFile(file, (done, all) -> left[0] = all - done); RowSpool spool = new RowSpool()) {
-            new FilePlanner(ImportOptions.NONE, spool, Imported.NOW).convert("s.csv", input.sheets(Optional.empty(), LoneDash.UNKNOWN));
+            new FilePlanner(ImportOptions.NONE, spool, Imported.NOW)
+                    .convert("s.csv", input.sheets(Optional.empty(), LoneDash.UNKNOWN, Optional.empty()));
         }
         assertTrue(left[0] <= 0, left[0] + " bytes left");
     }

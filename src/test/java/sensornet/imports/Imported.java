@@ -27,7 +27,8 @@ record Imported(List<RowSpool.Entry> rows, List<TablePlan> plans) {
             FilePlanner planner = new FilePlanner(given, spool, NOW);
             List<TablePlan> plans;
             try {
-                plans = planner.convert(String.valueOf(path.getFileName()), file.sheets(given.separator(), given.loneDash()));
+                plans = planner.convert(String.valueOf(path.getFileName()),
+                        file.sheets(given.separator(), given.loneDash(), given.encoding()));
             } finally {
                 planner.planSoFar(); // the command prints it with each refusal
             }

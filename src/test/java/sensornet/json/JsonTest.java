@@ -53,9 +53,30 @@ class JsonTest {
     }
 
     @Test
-    void anObjectThatSaysANameTwiceIsRefusedAtItsSecondPlace() {
-        assertEquals("no JSON: another name expected at character 8", assertThrows(IllegalArgumentException.class,
+    void anObjectThatSaysANameTwiceIsRefusedWithThePlace() {
+        assertEquals("no JSON: a repeated name near character 13", assertThrows(IllegalArgumentException.class,
                 () -> JsonReader.read("{\"a\":1,\"a\":2}")).getMessage());
+    }
+
+    @Test
+    void wordsInThePlaceOfNumbersDifferFromStrings() {
+        assertEquals("{a=<nan>, b=nan, c=<None>, d=[<+2>, <1.50>, 1.50], a 2=<-inf>}", JsonReader.read(
+                "{\"a\":nan,\"b\":\"nan\",\"c\": None ,\"d\":[+2,1.50,\"1.50\"],\"a\":-inf}", word -> "<" + word + ">").toString());
+    }
+
+    @Test
+    void damagedOutputOfADeviceIsRefusedInOneLine() {
+        for (String bad : List.of("{\"t\":21", "{\"t\":21,5}", "{\"t\":21,hum\":40}", "{\"t\":2;\"h\":4}", "{\"t\":2/*1,\"h\":4*/}",
+                "{\"t\":2#1\n}", "{\"t\":21} # 5", "{t:21}", "{\"id\":12\",\"t\":4}", "{\"t\":2{\"t\":21}", "{\"t\":2 1}",
+                "{\"t\":1}{\"t\":2}", "{\"t\":1,\"t\":2,\"t\":3}", "[".repeat(65) + "]".repeat(65))) {
+            String message = assertThrows(IllegalArgumentException.class, () -> JsonReader.read(bad, word -> word), bad).getMessage();
+            assertEquals(true, message.matches("no JSON: [a-z ]+ near character \\d+"), message);
+        }
+    }
+
+    @Test
+    void linksAreWrittenWithoutEscapes() {
+        assertEquals("\"/api?a=1&b='2'\"", new JsonWriter().value("/api?a=1&b='2'").toString());
     }
 
     @Test

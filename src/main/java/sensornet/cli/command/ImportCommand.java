@@ -107,6 +107,8 @@ public final class ImportCommand implements Subcommand {
                 .addOption(text(ImportOptions.HEADER, "LINE|none", "The line number of the column titles, if the wrong line was detected."))
                 .addOption(text(ImportOptions.SEPARATOR, "SIGN",
                         "The cell separator: comma, semicolon, tab, bar, blank, or any single character."))
+                .addOption(text(ImportOptions.ENCODING, "NAME",
+                        "The encoding of a text file, such as windows-1251. UTF-8, UTF-16 and Windows-1252 are detected."))
                 .addOption(text(ImportOptions.FORCED_ZONE, "ZONE", "The time zone for all written times, overriding any zone in the file."))
                 .addOption(texts(ImportOptions.FACTOR, "TITLE:N",
                         "Multiply a column by N, overriding any scale in the file: 0.1 for tenths, 1 for no scaling. Repeatable."))
@@ -211,7 +213,7 @@ public final class ImportCommand implements Subcommand {
                 options = options.with(ImportOptions.SENSOR, names.id(line.matchedOptionValue(ImportOptions.SENSOR, "")));
             }
             for (String name : List.of(ImportOptions.ZONE, ImportOptions.UNIT, ImportOptions.DECIMAL, ImportOptions.LONE_DASH,
-                    ImportOptions.SHEET, ImportOptions.HEADER, ImportOptions.SEPARATOR, ImportOptions.FORCED_ZONE)) {
+                    ImportOptions.SHEET, ImportOptions.HEADER, ImportOptions.SEPARATOR, ImportOptions.ENCODING, ImportOptions.FORCED_ZONE)) {
                 options = line.hasMatchedOption(name) ? options.with(name, line.matchedOptionValue(name, "")) : options;
             }
             for (String name : List.of(ImportOptions.MAP, ImportOptions.NO_VALUE, ImportOptions.FACTOR)) {

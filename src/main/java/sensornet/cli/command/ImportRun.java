@@ -13,6 +13,7 @@ import sensornet.cli.PathText;
 import sensornet.cli.Table;
 import sensornet.cli.UsageException;
 import sensornet.imports.file.InputFile;
+import sensornet.imports.file.Sheet;
 import sensornet.imports.file.UnreadableFile;
 import sensornet.imports.plan.ColumnRule;
 import sensornet.imports.plan.FilePlanner;
@@ -96,7 +97,8 @@ final class ImportRun implements Closeable {
 
     private void convert(String name, InputFile file) throws IOException, OpenQuestions {
         try {
-            for (TablePlan plan : planner.convert(shortName(name), file.sheets(options.separator(), options.loneDash()))) {
+            List<Sheet> sheets = file.sheets(options.separator(), options.loneDash(), options.encoding());
+            for (TablePlan plan : planner.convert(shortName(name), sheets)) {
                 plans.append(ImportReport.of(name, plan)).append('\n');
             }
         } catch (UnreadableFile e) {

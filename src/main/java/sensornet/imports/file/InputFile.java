@@ -5,6 +5,7 @@ import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,8 +50,9 @@ public final class InputFile implements Closeable {
      *
      * @param separator a text file's column separator, where a space matches any run of spaces; empty to detect it
      * @param dash the meaning of a lone dash in labelled lines, and in a table that is separated by spaces
+     * @param encoding a text file's encoding; empty to detect it
      */
-    public List<Sheet> sheets(Optional<Character> separator, LoneDash dash) throws IOException {
+    public List<Sheet> sheets(Optional<Character> separator, LoneDash dash, Optional<Charset> encoding) throws IOException {
         if (path != null && Files.isDirectory(path)) {
             throw new UnreadableFile("it is a directory: specify the files inside it instead");
         }
@@ -75,7 +77,7 @@ public final class InputFile implements Closeable {
         if (magic.equals("%PDF")) {
             throw new UnreadableFile("it is a PDF: export the readings as CSV or XLSX with the logger's own program");
         }
-        TextFile text = isPacked ? unpacked(size) : new TextFile(this::bytes);
+        TextFile text = new TextFile(isPacked ? unpacked(size) : this::bytes, encoding);
         TextFormat format = new TextFormat(text, dash);
         return List.of(separator.isPresent() ? format.separated(separator.get()) : format.open(this::scratch));
     }
@@ -88,13 +90,13 @@ public final class InputFile implements Closeable {
         return path != null && Files.isRegularFile(path) ? Files.size(path) : copy();
     }
 
-    private TextFile unpacked(long size) throws IOException {
+    private TextFile.Opener unpacked(long size) throws IOException {
         try (InputStream packed = bytes(); InputStream in = new GZIPInputStream(packed, BUFFER)) {
             FileLimits.checkUnpacked(in, size);
         } catch (ZipException | EOFException e) {
             throw new UnreadableFile("the archive is damaged or cut off: copy it again, or import what zcat can still read of it", e);
         }
-        return new TextFile(() -> new GZIPInputStream(bytes(), BUFFER));
+        return () -> new GZIPInputStream(bytes(), BUFFER);
     }
 
     private InputStream bytes() throws IOException {

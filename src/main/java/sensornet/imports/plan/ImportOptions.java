@@ -1,5 +1,6 @@
 package sensornet.imports.plan;
 
+import java.nio.charset.Charset;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -37,6 +38,7 @@ public final class ImportOptions {
     public static final String SEPARATOR = "--separator";
     public static final String FACTOR = "--factor";
     public static final String LONE_DASH = "--lone-dash";
+    public static final String ENCODING = "--encoding";
     public static final ImportOptions NONE = new ImportOptions(Map.of());
     /** The key for the group's display unit. It is not a command-line option, because the peer supplies it. */
     private static final String FAHRENHEIT_GROUP = "Fahrenheit group";
@@ -76,6 +78,7 @@ public final class ImportOptions {
             case HEADER -> require(value.matches("none|\\d{1,4}"), option, value, "a line number below 10000, or none");
             case SEPARATOR -> require(SEPARATORS.containsKey(value) || value.matches("[\\p{Punct} \\t&&[^\"]]"), option, value,
                     "comma, semicolon, tab, bar, blank, or a single character");
+            case ENCODING -> require(Charset.forName(value, null) != null, option, value, "an encoding such as UTF-8 or windows-1251");
             case FACTOR -> FactorRule.parse(value);
             case MAP -> ColumnRule.parse(value);
             case UNIT -> require(value.matches("(?i)\u00b0?[CFK]|celsius|fahrenheit|kelvin"), option, value, "C, F or K");
@@ -140,6 +143,10 @@ public final class ImportOptions {
 
     public Optional<Character> separator() {
         return last(SEPARATOR).map(name -> SEPARATORS.getOrDefault(name, name.charAt(0)));
+    }
+
+    public Optional<Charset> encoding() {
+        return last(ENCODING).map(Charset::forName);
     }
 
     public LoneDash loneDash() {

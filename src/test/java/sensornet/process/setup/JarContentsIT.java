@@ -51,7 +51,7 @@ class JarContentsIT {
             "com/opencsv/", "org/apache/commons/lang3/", "io/prometheus/", "jakarta/mail/", "jakarta/activation/", "org/eclipse/angus/",
             "org/dhatim/fastexcel/", "com/github/rzymek/opczip/", "com/fasterxml/aalto/", "org/codehaus/stax2/",
             "org/apache/commons/compress/", "org/apache/commons/codec/", "org/apache/commons/io/", "io/nayuki/qrcodegen/",
-            "org/apache/hc/core5/", "org/xbill/DNS/");
+            "org/apache/hc/core5/", "org/xbill/DNS/", "com/google/gson/", "org/mozilla/universalchardet/");
     private static final List<String> BRIDGES_PACKAGES = List.of("com/hivemq/", "dagger/", "io/netty/", "io/reactivex/", "javax/inject/",
             "org/apache/kafka/", "org/intellij/lang/annotations/", "org/jctools/", "org/jetbrains/annotations/", "org/reactivestreams/");
 
@@ -175,6 +175,7 @@ class JarContentsIT {
             assertEquals(Files.readString(Path.of("THIRD-PARTY.md")), text(jar, "META-INF/THIRD-PARTY.md"));
             assertTrue(text(jar, "META-INF/licenses/Apache-2.0.txt").contains("Apache License"));
             assertTrue(text(jar, "META-INF/licenses/EPL-2.0.md").contains("Eclipse Public License"));
+            assertTrue(text(jar, "META-INF/licenses/MPL-1.1.txt").contains("MOZILLA PUBLIC LICENSE"));
             assertTrue(text(jar, "META-INF/licenses/MIT-slf4j.txt").contains("QOS.ch"));
             assertTrue(text(jar, "META-INF/licenses/MIT-qrcodegen.txt").contains("Project Nayuki"));
             assertTrue(text(jar, "META-INF/licenses/EDL-1.0.txt").contains("Eclipse Foundation"));
