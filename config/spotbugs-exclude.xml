@@ -20,7 +20,7 @@
   </Match>
   <!-- The monitor is handed out so that the status is read under it. -->
   <Match>
-    <Class name="sensornet.protocol.PeerProtocol"/>
+    <Class name="sensornet.replication.PeerProtocol"/>
     <Bug pattern="USO_UNSAFE_ACCESSIBLE_OBJECT_SYNCHRONIZATION"/>
   </Match>
   <!-- A file of the log directory: an absolute path of at least two names. -->
@@ -34,23 +34,23 @@
       <And><Class name="sensornet.sensor.device.HwmonDevices"/><Method name="in"/></And>
       <And><Class name="sensornet.sensor.device.IioDevices"/><Method name="channel"/></And>
       <And><Class name="sensornet.sensor.device.Sysfs"/><Method name="~lambda\$list\$\d+"/></And>
-      <And><Class name="sensornet.store.RealDisk"/><Method name="~lambda\$list\$\d+"/></And>
-      <And><Class name="sensornet.verify.DirectoryRecord"/><Method name="~lambda\$csvFiles\$\d+"/></And>
-      <Class name="sensornet.verify.Cursor"/>
+      <And><Class name="sensornet.replication.store.directory.RealDisk"/><Method name="~lambda\$list\$\d+"/></And>
+      <And><Class name="sensornet.replication.verify.DirectoryRecord"/><Method name="~lambda\$csvFiles\$\d+"/></And>
+      <Class name="sensornet.replication.verify.Cursor"/>
     </Or>
     <Bug pattern="NP_NULL_ON_SOME_PATH_FROM_RETURN_VALUE"/>
   </Match>
   <!-- The caller has changed what the waiting threads look at. -->
   <Match>
     <Or>
-      <And><Class name="sensornet.net.Backlog"/><Method name="wake"/></And>
+      <And><Class name="sensornet.replication.net.Backlog"/><Method name="wake"/></And>
       <And><Class name="sensornet.feed.Signal"/><Method name="raise"/></And>
     </Or>
     <Bug pattern="NN_NAKED_NOTIFY"/>
   </Match>
   <!-- Whether it was in time makes no difference: close() comes next. -->
   <Match>
-    <Class name="sensornet.net.Link"/><Method name="awaitDone"/>
+    <Class name="sensornet.replication.net.Link"/><Method name="awaitDone"/>
     <Bug pattern="RV_RETURN_VALUE_IGNORED"/>
   </Match>
   <!-- Read after join(). -->
@@ -65,27 +65,27 @@
   </Match>
   <!-- Of one thread at a time; only isSuspect is for others, and atomic. -->
   <Match>
-    <Class name="sensornet.store.Store"/>
+    <Class name="sensornet.replication.store.Store"/>
     <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE,AT_STALE_THREAD_WRITE_OF_PRIMITIVE"/>
   </Match>
   <!-- Only its own package can get at it, and locks it nowhere else. -->
   <Match>
-    <Class name="sensornet.csvfile.WrittenFiles"/>
+    <Class name="sensornet.replication.csvfile.WrittenFiles"/>
     <Bug pattern="USO_UNSAFE_METHOD_SYNCHRONIZATION"/>
   </Match>
   <!-- Package-private, and its subclasses are final. -->
   <Match>
-    <Or><Class name="sensornet.store.log.HoleRepair"/><Class name="sensornet.store.log.ProvenRepair"/></Or>
+    <Or><Class name="sensornet.replication.store.journal.HoleRepair"/><Class name="sensornet.replication.store.journal.ProvenRepair"/></Or>
     <Bug pattern="CT_CONSTRUCTOR_THROW"/>
   </Match>
   <!-- Guarded by the monitor of GroupView; only ms is for others, and volatile. -->
   <Match>
-    <Class name="sensornet.protocol.Rest"/><Field name="stirredAt"/>
+    <Class name="sensornet.replication.Rest"/><Field name="stirredAt"/>
     <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE"/>
   </Match>
   <!-- The socket is the one that dialled() or accepted() made. -->
   <Match>
-    <Class name="sensornet.net.TlsTransport"/>
+    <Class name="sensornet.replication.net.TlsTransport"/>
     <Bug pattern="BC_UNCONFIRMED_CAST"/>
   </Match>
   <!-- The kernel's place; a test has its own. -->
@@ -100,39 +100,39 @@
   </Match>
   <!-- The root under which the package's units are; a test has its own. -->
   <Match>
-    <Class name="sensornet.cli.setup.UpgradeCheck"/>
+    <Class name="sensornet.cli.UpgradeCheck"/>
     <Bug pattern="DMI_HARDCODED_ABSOLUTE_FILENAME"/>
   </Match>
   <!-- Where the Debian package keeps its data and its options. -->
   <Match>
-    <Or><Class name="sensornet.cli.ChangeOptions"/><Class name="sensornet.cli.setup.SystemService"/><Class name="sensornet.PeerHealth"/></Or>
+    <Or><Class name="sensornet.cli.common.ChangeOptions"/><Class name="sensornet.cli.setup.SystemService"/><Class name="sensornet.PeerHealth"/></Or>
     <Bug pattern="DMI_HARDCODED_ABSOLUTE_FILENAME"/>
   </Match>
   <!-- Of the store's thread; only the line of warning is for others, and volatile. -->
   <Match>
-    <Or><Class name="sensornet.store.retention.AgeSearch"/><Class name="sensornet.store.retention.TrustedClock"/></Or>
+    <Or><Class name="sensornet.replication.store.retention.AgeSearch"/><Class name="sensornet.replication.store.retention.TrustedClock"/></Or>
     <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE,AT_STALE_THREAD_WRITE_OF_PRIMITIVE"/>
   </Match>
   <!-- Buffers and cursors that are parsed in place. Their fields are public for the other parts of the store. -->
   <Match>
     <Or>
-      <Class name="sensornet.csvfile.CsvBlocks"/><Class name="sensornet.store.file.Bytes"/>
-      <Class name="sensornet.store.file.LineScanner"/><Class name="sensornet.store.log.JournalLine"/>
+      <Class name="sensornet.replication.csvfile.CsvBlocks"/><Class name="sensornet.replication.store.disk.Bytes"/>
+      <Class name="sensornet.replication.store.journal.LineScanner"/><Class name="sensornet.replication.store.journal.JournalLine"/>
     </Or>
     <Bug pattern="PA_PUBLIC_PRIMITIVE_ATTRIBUTE"/>
   </Match>
   <!-- No other code takes these locks, but that of JournalViews and KnownHosts, which is the GroupView on purpose. -->
   <Match>
     <Or>
-      <Class name="sensornet.cli.log.Logging"/><Class name="sensornet.query.SensorTable"/><Class name="sensornet.feed.JournalViews$1"/>
-      <Class name="sensornet.listen.Listeners"/><Class name="sensornet.listen.UploadParser$RequestClock"/>
+      <Class name="sensornet.cli.log.Logging"/><Class name="sensornet.monitor.query.SensorTable"/><Class name="sensornet.feed.JournalViews$1"/>
+      <Class name="sensornet.sensor.listen.Listeners"/><Class name="sensornet.sensor.listen.UploadParser$RequestClock"/>
       <Class name="sensornet.KnownHosts"/>
     </Or>
     <Bug code="USO"/>
   </Match>
   <!-- No class outside the program extends it, and none has a finalizer. -->
   <Match>
-    <Class name="sensornet.journal.JournalState"/>
+    <Class name="sensornet.replication.journal.JournalState"/>
     <Bug pattern="CT_CONSTRUCTOR_THROW"/>
   </Match>
   <Match>
@@ -148,18 +148,18 @@
   </Match>
   <Match>
     <!-- Each is a local variable of one call, and never reaches another thread. -->
-    <Or><Class name="sensornet.listen.UploadQueue$SharedBatch"/><Class name="sensornet.submit.Submitter$Attempt"/></Or>
+    <Or><Class name="sensornet.sensor.listen.UploadQueue$SharedBatch"/><Class name="sensornet.sensor.submit.Submitter$Attempt"/></Or>
     <Bug pattern="AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE,AT_STALE_THREAD_WRITE_OF_PRIMITIVE"/>
   </Match>
   <Match>
     <!-- Only the connection's own thread uses these fields. -->
-    <Class name="sensornet.listen.DeviceConnection"/>
+    <Class name="sensornet.sensor.listen.DeviceConnection"/>
     <Or><Field name="deadline"/><Field name="credit"/></Or>
     <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE,AT_STALE_THREAD_WRITE_OF_PRIMITIVE"/>
   </Match>
   <Match>
     <!-- runAndUnlock releases the lock in its finally block. -->
-    <Class name="sensornet.alarm.AlarmLock"/>
+    <Class name="sensornet.monitor.alarm.AlarmLock"/>
     <Method name="hold"/>
     <Bug pattern="UL_UNRELEASED_LOCK"/>
   </Match>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Shows what a stranger can do to a group without TLS: runs three real peers on loopback with a stream of readings, attacks
-# them in several ways, and prints the rows per second before, during and after each attack. See docs/evidence.md.
+# them in several ways, and prints the rows per second before, during and after each attack. See docs/internals/evidence.md.
 #   scripts/attack.sh [--seconds S] [--only NAME,...] [--jar FILE]
 # Exit code 0: every attack leaves at least 0.9 of the rows, except for those that are documented as harmful. 1: one does
 # not. 2: it cannot run here.

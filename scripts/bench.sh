@@ -5,7 +5,7 @@
 # Sections by default: throughput failover year import alarms idle start commands small restart site
 # On request: latency delay crowd history logbook
 # Prints tables and writes them to target/bench. BENCH_DIR is the directory for the data of the peers (default target/bench/run).
-# See docs/benchmark.md.
+# See docs/internals/benchmark.md.
 set -eu
 cd "$(dirname "$0")/.."
 out=target/bench

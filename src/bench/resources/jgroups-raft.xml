@@ -1,5 +1,5 @@
 <!-- The protocols of jgroups-raft's own raft.xml, without CLIENT, over the transport of jgroups-tcp.xml.
-     docs/benchmark.md gives the reasons for the settings of RAFT. -->
+     docs/internals/benchmark.md gives the reasons for the settings of RAFT. -->
 <config xmlns="urn:org:jgroups">
     <TCP bind_addr="${bench.host}"
          bind_port="${bench.port}"

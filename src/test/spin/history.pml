@@ -1,6 +1,6 @@
 /*
  * A model of the rule that decides which peers count towards --quorum, for the model checker Spin (attacks F4 and F33). It uses the terms
- * of docs/protocol.md, and each step names the Java classes that implement it. scripts/check-model.sh --model history explores it.
+ * of docs/internals/protocol.md, and each step names the Java classes that implement it. scripts/check-model.sh --model history explores it.
  *
  * It adds History, lost disks and a raised quorum to the rounds of protocol.pml, whose header explains the notation. To stay small, it
  * has only one sequence number. An entry is named after the view that ordered it.

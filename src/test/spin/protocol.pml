@@ -1,6 +1,6 @@
 /*
  * A model of Sensornet's replication protocol for the model checker Spin: ordering, view change, catch-up, joining and merging.
- * It uses the terms of docs/protocol.md, and each step names the Java classes that implement it. scripts/check-model.sh explores it.
+ * It uses the terms of docs/internals/protocol.md, and each step names the Java classes that implement it. scripts/check-model.sh explores it.
  *
  * A message and its handling are one step, which reads the sender's state. The step may happen at any time while the sender is in
  * that state, or never, which stands for slow links, broken links and partitions. There are no timers and no failure detector: any

@@ -3,10 +3,10 @@ package sensornet;
 import java.util.Optional;
 import java.util.function.Function;
 import org.slf4j.LoggerFactory;
-import sensornet.alarm.AlarmLock;
-import sensornet.alarm.AlarmThread;
-import sensornet.alarm.Now;
 import sensornet.base.RateLimitedLog;
+import sensornet.monitor.alarm.AlarmLock;
+import sensornet.monitor.alarm.AlarmThread;
+import sensornet.monitor.alarm.rule.Now;
 
 /** Queries the alarm engine from other threads. */
 record AlarmQueries(AlarmThread thread) {

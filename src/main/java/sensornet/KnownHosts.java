@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
-import sensornet.alarm.AlarmRecords;
 import sensornet.base.BoundedMap;
-import sensornet.group.GroupView;
-import sensornet.group.Settings.Seed;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.LogbookEvent;
-import sensornet.logbook.Roster;
+import sensornet.monitor.alarm.book.AlarmRecords;
+import sensornet.replication.group.GroupView;
+import sensornet.replication.group.Settings.Seed;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.LogbookEvent;
+import sensornet.replication.logbook.Roster;
 
 /**
  * Stores the last address of each other host in a file, so that hosts reconnect after a power failure on a network that drops broadcasts.

@@ -3,10 +3,10 @@ package sensornet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import sensornet.internal.calibration.TemperatureOffsets;
-import sensornet.internal.choice.FirstChoices;
-import sensornet.internal.choice.OwnProbes;
-import sensornet.logbook.Logbook;
+import sensornet.domain.calibration.TemperatureOffsets;
+import sensornet.domain.choice.FirstChoices;
+import sensornet.domain.choice.OwnProbes;
+import sensornet.replication.logbook.Logbook;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.source.SensorOptions;
 

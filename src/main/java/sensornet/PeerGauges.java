@@ -6,16 +6,16 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import sensornet.base.Counters;
 import sensornet.base.PauseAwareClock;
-import sensornet.listen.Listeners;
-import sensornet.mdns.GroupName;
-import sensornet.protocol.PeerProtocol;
+import sensornet.domain.health.SilentSensor;
+import sensornet.http.mdns.GroupName;
+import sensornet.monitor.status.Rates;
+import sensornet.monitor.status.Snapshot;
+import sensornet.monitor.status.StatusSource;
+import sensornet.monitor.status.Timeline;
+import sensornet.replication.PeerProtocol;
+import sensornet.replication.store.StoreThread;
 import sensornet.sensor.PeerSensors;
-import sensornet.sensor.SilentSensor;
-import sensornet.status.Rates;
-import sensornet.status.Snapshot;
-import sensornet.status.StatusSource;
-import sensornet.status.Timeline;
-import sensornet.store.StoreThread;
+import sensornet.sensor.listen.Listeners;
 
 /** Collects the data for {@code /status} from a peer's components. {@code sensors} supplies null until the sensors have started. */
 record PeerGauges(StoreThread store, Whereabouts whereabouts, Supplier<PeerSensors> sensors, Listeners listeners, PeerWarnings warnings,

@@ -6,21 +6,21 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import sensornet.catalog.Catalog;
+import sensornet.domain.choice.GroupSetting;
 import sensornet.feed.ImportedRows;
 import sensornet.feed.RecordFeed;
-import sensornet.imports.send.ImportDesk;
-import sensornet.imports.send.ImportedSpans;
-import sensornet.imports.undo.ImportUndo;
-import sensornet.imports.undo.UndoneRows;
-import sensornet.internal.choice.GroupSetting;
-import sensornet.internal.series.UndoneImports;
-import sensornet.logbook.Logbook;
-import sensornet.protocol.PeerProtocol;
+import sensornet.feed.UndoneImports;
+import sensornet.monitor.catalog.Catalog;
+import sensornet.replication.PeerProtocol;
+import sensornet.replication.logbook.Logbook;
+import sensornet.sensor.imports.send.ImportDesk;
+import sensornet.sensor.imports.send.ImportedSpans;
+import sensornet.sensor.imports.undo.ImportUndo;
+import sensornet.sensor.imports.undo.UndoneRows;
 import sensornet.sensor.limit.SensorLimit;
-import sensornet.submit.KnownReadings;
-import sensornet.submit.ProtocolOutbox;
-import sensornet.submit.Submitter;
+import sensornet.sensor.submit.KnownReadings;
+import sensornet.sensor.submit.ProtocolOutbox;
+import sensornet.sensor.submit.Submitter;
 
 /** Wires up the components that import rows and recognise rows imported on other peers. Create it before the feed starts. */
 final class PeerImports implements UndoneImports.Source {

@@ -7,20 +7,20 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import sensornet.findings.LogbookFindings;
-import sensornet.group.GroupView;
-import sensornet.internal.health.Finding;
-import sensornet.internal.past.IndexedLogbook;
-import sensornet.logbook.EventLog;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.LostEvents;
-import sensornet.protocol.GroupLogbook;
-import sensornet.protocol.PeerProtocol;
-import sensornet.store.RealDisk;
-import sensornet.store.file.DamageReports;
-import sensornet.store.logbook.LogbookFile;
-import sensornet.store.logbook.LogbookScan;
-import sensornet.store.logbook.LogbookThread;
+import sensornet.domain.health.Finding;
+import sensornet.monitor.findings.LogbookFindings;
+import sensornet.replication.GroupLogbook;
+import sensornet.replication.PeerProtocol;
+import sensornet.replication.group.GroupView;
+import sensornet.replication.logbook.EventLog;
+import sensornet.replication.logbook.IndexedLogbook;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.LostEvents;
+import sensornet.replication.store.directory.RealDisk;
+import sensornet.replication.store.disk.DamageReports;
+import sensornet.replication.store.logbook.LogbookFile;
+import sensornet.replication.store.logbook.LogbookScan;
+import sensornet.replication.store.logbook.LogbookThread;
 
 /** Wires the logbook of a peer to its file, its thread and the wall clock. */
 final class PeerLogbook implements AutoCloseable {

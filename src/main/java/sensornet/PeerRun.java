@@ -15,16 +15,16 @@ import sensornet.base.file.FileHeld;
 import sensornet.base.host.ExitMarks;
 import sensornet.base.host.Programs;
 import sensornet.base.host.ServiceWatchdog;
-import sensornet.group.GroupView;
-import sensornet.protocol.Rehearsal;
-import sensornet.status.Timeline;
+import sensornet.monitor.status.Timeline;
+import sensornet.replication.Rehearsal;
+import sensornet.replication.group.GroupView;
 
 /** Runs a {@link Peer} until it exits. Handles stop signals, the service manager's watchdog, the exit code and failure messages. */
 final class PeerRun {
     private static final Logger LOG = LoggerFactory.getLogger(Peer.class);
     /** The time limit for the whole shutdown hook: leaving the group, flushing the links and closing the files on a slow disk. */
     private static final long STOP_TIMEOUT_MS = 30_000;
-    /** The time limit for leaving the group, which is above that of {@link sensornet.group.Departure}. */
+    /** The time limit for leaving the group, which is above that of {@link sensornet.replication.group.Departure}. */
     private static final long LEAVE_TIMEOUT_MS = 8_000;
 
     private record Exit(int code, String reason) {

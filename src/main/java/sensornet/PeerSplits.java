@@ -6,23 +6,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import sensornet.alarm.AlarmRecords;
-import sensornet.catalog.CatalogDesk;
-import sensornet.catalog.LiveCatalog;
+import sensornet.domain.choice.FirstChoices;
+import sensornet.domain.choice.HostClashes;
+import sensornet.domain.choice.Splits;
 import sensornet.feed.Arrival;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.Follower;
-import sensornet.internal.choice.FirstChoices;
-import sensornet.internal.choice.HostClashes;
-import sensornet.internal.choice.Splits;
-import sensornet.listen.ListenSettings;
-import sensornet.logbook.Edit;
-import sensornet.logbook.Logbook;
-import sensornet.query.SensorTable;
+import sensornet.monitor.alarm.book.AlarmRecords;
+import sensornet.monitor.catalog.CatalogDesk;
+import sensornet.monitor.catalog.LiveCatalog;
+import sensornet.monitor.query.SensorTable;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.Logbook;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.limit.SensorLimit;
+import sensornet.sensor.listen.ListenSettings;
+import sensornet.sensor.shared.threads.PeerSharing;
 import sensornet.sensor.text.MeasuredColumns;
-import sensornet.shared.threads.PeerSharing;
 
 /** Connects the detection of two probes under one id to this peer's feed and catalog. */
 record PeerSplits(FirstChoices choices, LiveCatalog catalog, SensorTable recorded, SensorLimit limit, Predicate<String> isMonitored)

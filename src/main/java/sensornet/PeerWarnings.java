@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sensornet.base.host.Sandbox;
-import sensornet.findings.DiskFindings;
-import sensornet.findings.MemberFindings;
-import sensornet.internal.health.Finding;
-import sensornet.mdns.GroupName;
-import sensornet.protocol.PeerProtocol;
-import sensornet.status.DiskSpace;
-import sensornet.store.Store;
+import sensornet.domain.health.Finding;
+import sensornet.http.mdns.GroupName;
+import sensornet.monitor.findings.DiskFindings;
+import sensornet.monitor.findings.MemberFindings;
+import sensornet.monitor.status.DiskSpace;
+import sensornet.replication.PeerProtocol;
+import sensornet.replication.store.Store;
 
 /** Collects the warnings of a peer's components for {@code /status} and the findings. Thread-safe, and does not block. */
 record PeerWarnings(String host, DiskSpace space, Store store, DiskFindings disk, PeerLogbook logbook, PeerServices services) {

@@ -7,17 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.LoggerFactory;
-import sensornet.alarm.FormerHostName;
 import sensornet.base.Threads;
-import sensornet.internal.choice.ProbeUse;
-import sensornet.internal.choice.Split;
-import sensornet.logbook.Edit;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.LogbookFullException;
-import sensornet.logbook.Roster;
+import sensornet.domain.choice.ProbeUse;
+import sensornet.domain.choice.Split;
+import sensornet.monitor.alarm.FormerHostName;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.LogbookFullException;
+import sensornet.replication.logbook.Roster;
+import sensornet.replication.store.csv.Archive;
+import sensornet.replication.store.directory.RenameMark;
 import sensornet.sensor.device.WiredProbes;
-import sensornet.store.Archive;
-import sensornet.store.RenameMark;
 
 /**
  * Completes a rename that setup has begun: it retires this host's former names, and takes over their probes and archive. The

@@ -4,7 +4,7 @@
  *
  * <p>The protocol's packages are pure: they use no sockets, files, threads or clocks. In dependency order, they are {@code model} (basic
  * types), {@code wire} (message encoding), {@code journal} (the journal's state), {@code group} (elections, rounds, joining and merging)
- * and {@code order} (total ordering within a view). They request I/O through {@link sensornet.group.Effects}, and receive events through
- * {@link sensornet.group.PeerEvents} and {@link sensornet.journal.StoreEvents}. {@code docs/protocol.md} explains the protocol.
+ * and {@code order} (total ordering within a view). They request I/O through {@link sensornet.replication.group.Effects}, and receive events through
+ * {@link sensornet.replication.group.PeerEvents} and {@link sensornet.replication.journal.StoreEvents}. {@code docs/internals/protocol.md} explains the protocol.
  */
 package sensornet;

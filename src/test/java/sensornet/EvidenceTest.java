@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The tests and invariants that the manual refers to exist. */
 class EvidenceTest {
-    private static final Path PAGE = Path.of("docs", "evidence.md");
+    private static final Path PAGE = Path.of("docs", "internals", "evidence.md");
     private static final Path TESTS = Path.of("src", "test", "java", "sensornet");
 
     @Test

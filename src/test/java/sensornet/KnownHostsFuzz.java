@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import sensornet.group.Settings.Seed;
+import sensornet.replication.group.Settings.Seed;
 
 /** Fuzz target: the file {@code known-hosts}. */
 public final class KnownHostsFuzz {

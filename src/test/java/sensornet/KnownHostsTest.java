@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import sensornet.group.Settings.Seed;
+import sensornet.replication.group.Settings.Seed;
 
 /** What the file {@code known-hosts} gives back, for seeded random hosts. */
 class KnownHostsTest {

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import sensornet.alarm.RuleParser;
-import sensornet.cli.Opt;
 import sensornet.cli.Subcommands;
+import sensornet.cli.common.Opt;
+import sensornet.monitor.alarm.rule.RuleParser;
 
 /**
  * The manual's tables name what the code has, and nothing else. Routes, metrics and kinds of findings are read from the sources, because a
@@ -134,7 +134,7 @@ class ManualTest {
 
     @Test
     void traceInTheTourMatchesTheGoldenFile() throws IOException {
-        String withoutDiagrams = Files.readString(Path.of("docs", "tour.md")).replaceAll("(?s)```mermaid\n.*?```\n", "");
+        String withoutDiagrams = Files.readString(Path.of("docs", "internals", "tour.md")).replaceAll("(?s)```mermaid\n.*?```\n", "");
         String[] proseAndBlocks = withoutDiagrams.split("```\n");
         assertEquals(Files.readString(Path.of("src/test/resources/golden/textbook-election.txt")), proseAndBlocks[1]);
     }
@@ -168,7 +168,7 @@ class ManualTest {
 
     @Test
     void dashboardModulesNamedInTheArchitectureDocExist() throws IOException {
-        List<String> named = Pattern.compile("`([\\w/]+\\.js)`").matcher(Files.readString(Path.of("docs/architecture.md"))).results()
+        List<String> named = Pattern.compile("`([\\w/]+\\.js)`").matcher(Files.readString(Path.of("docs/internals/architecture.md"))).results()
                 .map(name -> name.group(1)).toList();
         assertTrue(named.contains("app.js"), named::toString);
         assertEquals(List.of(), named.stream().filter(name -> !Files.exists(Path.of("src/main/resources/page", name))).toList());

@@ -27,7 +27,7 @@ class MarkdownTest {
     void anchorsAreThoseOfGitHub() throws IOException {
         assertEquals("tail-readings-for-other-programs", anchor("Tail: readings for other programs"));
         assertEquals("--sensor-id-a_b", anchor("`--sensor` [ID] a_b"));
-        assertTrue(anchors(Path.of("docs", "protocol.md")).contains("terminology"));
+        assertTrue(anchors(Path.of("docs", "internals", "protocol.md")).contains("terminology"));
     }
 
     private static List<Path> pages() throws IOException {

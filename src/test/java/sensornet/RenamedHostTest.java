@@ -13,18 +13,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import sensornet.alarm.AlarmRecords;
-import sensornet.cli.ConfigReader;
-import sensornet.cli.RawOptions;
-import sensornet.cli.UsageException;
-import sensornet.internal.choice.ProbeState;
-import sensornet.internal.choice.ProbeUse;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.MemoryLogbooks;
+import sensornet.cli.common.ConfigReader;
+import sensornet.cli.common.RawOptions;
+import sensornet.cli.common.UsageException;
+import sensornet.domain.choice.ProbeState;
+import sensornet.domain.choice.ProbeUse;
+import sensornet.monitor.alarm.book.AlarmRecords;
 import sensornet.process.Await;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.MemoryLogbooks;
+import sensornet.replication.store.csv.Archive;
+import sensornet.replication.store.directory.RenameMark;
 import sensornet.sensor.device.FakeSysfs;
-import sensornet.store.Archive;
-import sensornet.store.RenameMark;
 
 /** The first startup of lab4, which setup has renamed from lab3. */
 class RenamedHostTest {

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import sensornet.store.DataDirectory;
+import sensornet.replication.store.directory.DataDirectory;
 
 /** A group whose peers keep their data and send alarms to a webhook of its own. */
 final class AlarmPeers implements AutoCloseable {

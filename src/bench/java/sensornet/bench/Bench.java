@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The benchmark; see {@code scripts/bench.sh} and {@code docs/benchmark.md}. */
+/** The benchmark; see {@code scripts/bench.sh} and {@code docs/internals/benchmark.md}. */
 public final class Bench {
     /** Of every measured process. */
     static final String HEAP = "-Xmx256m";

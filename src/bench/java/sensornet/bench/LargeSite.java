@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
-import sensornet.json.JsonReader;
+import sensornet.base.json.JsonReader;
 
 /** Measures how the CPU time of one peer grows with the size of a site: for its setup, and for a thaw of all its freezers. */
 final class LargeSite {

@@ -15,7 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import sensornet.store.logbook.LogbookFile;
+import sensornet.replication.store.logbook.LogbookFile;
 
 /**
  * What a long logbook costs: hosts with one and with ten years of a {@link YearsLogbook}, and the same readings since the beginning of

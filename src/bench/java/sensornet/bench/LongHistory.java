@@ -8,16 +8,16 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Stream;
-import sensornet.journal.Recovered;
-import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
 import sensornet.model.Run;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
-import sensornet.store.RealDisk;
-import sensornet.store.Store;
-import sensornet.store.Stores;
+import sensornet.replication.journal.Recovered;
+import sensornet.replication.journal.StoreOp;
+import sensornet.replication.store.Store;
+import sensornet.replication.store.Stores;
+import sensornet.replication.store.directory.RealDisk;
 
 /**
  * How much disk a long history takes, and how long a start with it: ten sensors at three hosts, a reading every 15 s from each,

@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import sensornet.payload.Scan;
-import sensornet.store.file.BytesKey;
+import sensornet.model.payload.Scan;
+import sensornet.replication.store.disk.BytesKey;
 
 /**
  * Writes rows as the product does, for the contenders that have no CSV files of their own, and as fast as we know how:

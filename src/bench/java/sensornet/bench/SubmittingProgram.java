@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import sensornet.embed.EmbeddedPeer;
 import sensornet.feed.CommittedReading;
-import sensornet.payload.Times;
+import sensornet.model.payload.Times;
 
 /**
  * Passes each line of standard input to {@link EmbeddedPeer#submit}, and follows the whole group's readings. Takes a peer's options, and

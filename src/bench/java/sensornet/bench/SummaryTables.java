@@ -2,7 +2,7 @@ package sensornet.bench;
 
 import java.util.List;
 
-/** The tables of README.md and docs/benchmark.md, and the comparison with other jars. All are Markdown. */
+/** The tables of README.md and docs/internals/benchmark.md, and the comparison with other jars. All are Markdown. */
 final class SummaryTables {
     private static final String OURS = Contender.OURS.name;
     private static final List<String> TIMES_AND_SIZES = List.of("s", "ms", "us", "%", "MiB", "kB", "MB", "/s");

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import sensornet.json.JsonReader;
+import sensornet.base.json.JsonReader;
 
 /** A webhook on loopback that notes when each alarm arrives. */
 final class WebhookReceiver implements AutoCloseable {

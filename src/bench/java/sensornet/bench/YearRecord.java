@@ -12,15 +12,15 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
 import sensornet.model.Run;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
-import sensornet.store.RealDisk;
-import sensornet.store.Store;
-import sensornet.store.Stores;
+import sensornet.replication.journal.StoreOp;
+import sensornet.replication.store.Store;
+import sensornet.replication.store.Stores;
+import sensornet.replication.store.directory.RealDisk;
 
 /**
  * The data directory of one of three hosts that have recorded 20 sensors each minute, the same in every run. The readings came one by one.

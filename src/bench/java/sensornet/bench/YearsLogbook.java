@@ -9,15 +9,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import sensornet.alarm.Notice;
-import sensornet.logbook.Edit;
-import sensornet.logbook.EventId;
-import sensornet.logbook.EventText;
-import sensornet.logbook.LogbookEvent;
-import sensornet.logbook.LogbookState;
-import sensornet.report.DailyCheck;
-import sensornet.store.RealDisk;
-import sensornet.store.logbook.LogbookFile;
+import sensornet.monitor.alarm.notice.Notice;
+import sensornet.monitor.report.DailyCheck;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.EventId;
+import sensornet.replication.logbook.EventText;
+import sensornet.replication.logbook.LogbookEvent;
+import sensornet.replication.logbook.LogbookState;
+import sensornet.replication.store.directory.RealDisk;
+import sensornet.replication.store.logbook.LogbookFile;
 
 /**
  * The logbook of a group with {@code dark=45m}. Each day has a check, and an alarm of a sensor of the {@link YearRecord} that is

@@ -7,8 +7,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.bridge.kafka.KafkaCommand;
 import sensornet.bridge.mqtt.MqttCommand;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 
 /** {@code bridge}: hands on the readings of a group to another system. */
 public final class BridgeCommand implements Subcommand {

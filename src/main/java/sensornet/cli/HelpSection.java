@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
+import sensornet.cli.common.Opt;
 
 /** The headings under which {@code --help} lists a peer's options, everyday ones first. */
 enum HelpSection {

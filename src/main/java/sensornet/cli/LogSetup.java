@@ -22,8 +22,8 @@ import sensornet.cli.log.LogFile;
 import sensornet.cli.log.LogLine;
 import sensornet.cli.log.Logging;
 import sensornet.cli.log.TerminalAppender;
-import sensornet.group.ElectionLog;
-import sensornet.status.ReadingLines;
+import sensornet.monitor.status.ReadingLines;
+import sensornet.replication.group.ElectionLog;
 
 /**
  * The program's logging. A peer has the same lines on the console and in its log file, and stack traces only in the file. Logback finds

@@ -19,10 +19,17 @@ import sensornet.base.file.FileChanges;
 import sensornet.base.host.Programs;
 import sensornet.base.host.Sandbox;
 import sensornet.base.host.Terminal;
+import sensornet.cli.common.CommandWord;
+import sensornet.cli.common.ConfigReader;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.RawOptions;
+import sensornet.cli.common.Secrets;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 import sensornet.cli.log.Logging;
-import sensornet.store.KeepMark;
-import sensornet.store.MadeUpId;
-import sensornet.store.NewDirectories;
+import sensornet.replication.store.MadeUpId;
+import sensornet.replication.store.directory.NewDirectories;
+import sensornet.replication.store.journal.KeepMark;
 
 /** The program: reads the options, sets up logging and runs the peer. Every failure becomes one line on stderr. */
 public final class PeerCommand {

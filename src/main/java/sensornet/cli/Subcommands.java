@@ -11,12 +11,16 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.command.CommandList;
+import sensornet.cli.common.CommandWord;
+import sensornet.cli.common.RawOptions;
+import sensornet.cli.common.Similar;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 import sensornet.cli.setup.DoctorCommand;
 import sensornet.cli.setup.SetupCommand;
 import sensornet.sensor.device.Sysfs;
 
-/** Parses and runs the {@link Subcommand}s, which {@code command/CommandList} lists. */
+/** Parses and runs the {@link Subcommand}s, which {@code cli/CommandList} lists. */
 public final class Subcommands {
     /** Only in the larger jar. */
     private static final String BRIDGE = "bridge";

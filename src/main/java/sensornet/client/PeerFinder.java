@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import sensornet.model.Member;
-import sensornet.net.Interfaces;
-import sensornet.net.LoopbackMulticast;
-import sensornet.wire.Codec;
-import sensornet.wire.Message;
-import sensornet.wire.WireException;
+import sensornet.replication.net.Interfaces;
+import sensornet.replication.net.LoopbackMulticast;
+import sensornet.replication.wire.Codec;
+import sensornet.replication.wire.Message;
+import sensornet.replication.wire.WireException;
 
 /** Finds the peers of a group with a broadcast on every interface of this machine, and a multicast on loopback. */
 public final class PeerFinder {

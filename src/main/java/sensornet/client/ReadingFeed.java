@@ -3,9 +3,9 @@ package sensornet.client;
 import java.io.IOException;
 import java.util.List;
 import sensornet.feed.CommittedReading;
-import sensornet.internal.revision.Revision;
-import sensornet.journal.Positions;
-import sensornet.payload.Ids;
+import sensornet.feed.Revision;
+import sensornet.model.payload.Ids;
+import sensornet.replication.journal.Positions;
 
 /**
  * Reads delivered readings from the pages of peers. Each reading comes once, even after a merge or when another peer

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import sensornet.journal.Positions;
+import sensornet.replication.journal.Positions;
 
 /**
  * How far a program has read, from any peers: the last position, and the highest counter of each origin. Every history

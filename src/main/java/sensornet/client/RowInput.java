@@ -3,12 +3,12 @@ package sensornet.client;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import sensornet.export.RowFormat;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.CommittedReading.Value;
-import sensornet.payload.QuantityNames;
+import sensornet.feed.format.RowFormat;
+import sensornet.model.payload.QuantityNames;
 
-/** Parses the CSV lines of a {@link sensornet.export.RowOutput} that have an identity. Memory: about one line. Not thread-safe. */
+/** Parses the CSV lines of a {@link sensornet.feed.format.RowOutput} that have an identity. Memory: about one line. Not thread-safe. */
 public final class RowInput {
     private static final int TIMESTAMP = 1;
     private static final int SENSOR = 2;

@@ -11,9 +11,9 @@ import org.slf4j.LoggerFactory;
 import sensornet.EmbeddedRun;
 import sensornet.PeerFailure;
 import sensornet.base.Threads;
-import sensornet.cli.EmbeddedOptions;
 import sensornet.cli.PeerCommand;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.EmbeddedOptions;
+import sensornet.cli.common.UsageException;
 import sensornet.embed.Completions.Outcome;
 
 /**

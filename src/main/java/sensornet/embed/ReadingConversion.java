@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import sensornet.feed.CommittedReading;
-import sensornet.payload.Numbers;
+import sensornet.model.payload.Numbers;
 import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SensorIds;
 import sensornet.sensor.source.Texts;

@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import sensornet.payload.Numbers;
-import sensornet.payload.Payload;
-import sensornet.payload.QuantityNames;
-import sensornet.payload.Times;
+import sensornet.model.payload.Numbers;
+import sensornet.model.payload.Payload;
+import sensornet.model.payload.QuantityNames;
+import sensornet.model.payload.Times;
 
 /**
  * A reading that is committed to the replicated log. The timestamp and values keep the digits that the sensor sent.

@@ -15,8 +15,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
 import sensornet.base.RateLimitedLog;
 import sensornet.feed.Arrival.Kind;
-import sensornet.internal.series.UndoneImports;
-import sensornet.journal.Positions;
+import sensornet.replication.journal.Positions;
 
 /**
  * Classifies each reading as current or old with its sensor's {@link SensorClock}, and delivers it to the followers. Uses about 200 bytes

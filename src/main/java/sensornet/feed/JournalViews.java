@@ -2,9 +2,9 @@ package sensornet.feed;
 
 import java.util.List;
 import java.util.function.Supplier;
-import sensornet.journal.JournalState;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
+import sensornet.replication.journal.JournalState;
 
 /**
  * A snapshot of the journal's metadata, from which a reader can detect a merge or an expiry.

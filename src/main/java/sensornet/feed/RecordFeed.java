@@ -11,8 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.RateLimitedLog;
 import sensornet.base.Threads;
-import sensornet.internal.series.UndoneImports;
-import sensornet.journal.Positions;
+import sensornet.replication.journal.Positions;
 
 /**
  * Delivers committed readings to the followers. The feed's thread sleeps until the store {@linkplain #wake wakes} it, and then reads the

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import sensornet.journal.Positions;
 import sensornet.model.ViewId;
-import sensornet.store.JournalFollower;
+import sensornet.replication.journal.Positions;
+import sensornet.replication.store.JournalFollower;
 
 /**
  * Reads this peer's record in its order, from a {@linkplain Positions position} on. If a merge has changed the record, it

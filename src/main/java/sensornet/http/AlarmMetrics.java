@@ -7,9 +7,9 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import sensornet.alarm.Alarm;
-import sensornet.alarm.AlarmBoard;
-import sensornet.notify.ChannelHealth;
+import sensornet.monitor.alarm.notice.AlarmBoard;
+import sensornet.monitor.alarm.rule.Alarm;
+import sensornet.monitor.notify.delivery.ChannelHealth;
 
 /** Adds the alarm gauges to {@code /metrics}. Every member reports the alarms of the whole group. */
 final class AlarmMetrics {

@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import sensornet.client.PeerClient;
-import sensornet.logbook.Roster;
-import sensornet.status.Snapshot;
-import sensornet.store.DataDirectory;
+import sensornet.monitor.status.Snapshot;
+import sensornet.replication.logbook.Roster;
+import sensornet.replication.store.directory.DataDirectory;
 
 /** Serves {@code /readyz?commands}, which says whether this peer can answer a command on behalf of its whole group. */
 final class CommandReadiness {

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.Threads;
 import sensornet.client.HttpText;
-import sensornet.net.BindAddress;
+import sensornet.replication.net.BindAddress;
 
 /** Serves the dashboard on additional addresses or interfaces. An unavailable one, such as a VPN that is down, is retried. */
 final class ExtraPages implements AutoCloseable {

@@ -3,7 +3,7 @@ package sensornet.http;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
-import sensornet.query.SensorHistory;
+import sensornet.monitor.query.SensorHistory;
 
 /**
  * Lets only a few questions about the history run at a time, because each takes a thread, and the first one on a long record

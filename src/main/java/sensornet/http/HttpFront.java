@@ -26,11 +26,11 @@ import java.util.function.Function;
 import javax.net.ssl.SSLParameters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.alarm.AlarmLock;
 import sensornet.base.Counters;
+import sensornet.base.json.JsonWriter;
 import sensornet.client.HttpText;
-import sensornet.csvfile.DamagedFile;
-import sensornet.json.JsonWriter;
+import sensornet.monitor.alarm.AlarmLock;
+import sensornet.replication.csvfile.DamagedFile;
 import sensornet.tls.Tls;
 
 /**

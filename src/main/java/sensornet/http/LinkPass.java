@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
-import sensornet.logbook.Logbook;
+import sensornet.replication.logbook.Logbook;
 import sensornet.tls.GroupKey;
 
 /**

@@ -3,8 +3,8 @@ package sensornet.http;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import sensornet.json.JsonWriter;
-import sensornet.logbook.Logbook;
+import sensornet.base.json.JsonWriter;
+import sensornet.replication.logbook.Logbook;
 
 /** Serves {@code /links} and its subpaths. Only {@code /links/add} reveals a token, so showing a link is a POST too. */
 final class LinkRoutes {

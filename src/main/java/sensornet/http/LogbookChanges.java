@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import sensornet.base.Threads;
-import sensornet.logbook.Edit;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.LogbookFullException;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.LogbookFullException;
 
 /** Writes a {@link Change} to the logbook. The waits for catch-up and confirmation together stay below the response timeout. */
 public final class LogbookChanges {

@@ -16,14 +16,14 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import sensornet.alarm.Notice;
-import sensornet.internal.past.Past;
-import sensornet.json.JsonWriter;
-import sensornet.logbook.Edit;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.LogbookEvent;
-import sensornet.notify.NewCodes;
-import sensornet.notify.delivery.Person;
+import sensornet.base.json.JsonWriter;
+import sensornet.monitor.alarm.notice.Notice;
+import sensornet.monitor.notify.NewCodes;
+import sensornet.monitor.notify.delivery.Person;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.LogbookEvent;
+import sensornet.replication.logbook.Past;
 
 /** Serves {@code /logbook?kind=KIND&last=N&news}: a JSON array of events in order of arrival, one per line. */
 public final class LogbookHandler implements HttpHandler {

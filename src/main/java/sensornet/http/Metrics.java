@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import sensornet.catalog.Catalog;
-import sensornet.group.Phase;
 import sensornet.model.Member;
-import sensornet.query.SensorTable.Last;
-import sensornet.status.DiskSpace;
-import sensornet.status.Snapshot;
-import sensornet.store.TimedDisk;
+import sensornet.monitor.catalog.Catalog;
+import sensornet.monitor.query.SensorTable.Last;
+import sensornet.monitor.status.DiskSpace;
+import sensornet.monitor.status.Snapshot;
+import sensornet.replication.group.Phase;
+import sensornet.replication.store.disk.TimedDisk;
 
 /** The numbers of a peer for {@link MetricsText}, in base units. They come from a snapshot. */
 final class Metrics implements Supplier<List<MetricSnapshot>> {

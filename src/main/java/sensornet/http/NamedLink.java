@@ -2,9 +2,9 @@ package sensornet.http;
 
 import java.util.List;
 import java.util.Map;
-import sensornet.logbook.Edit;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.LogbookEvent;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.LogbookEvent;
 
 /**
  * The logbook entry of a colleague's link. The entry holds no secret: the link's tokens are derived from the salt and the group key.

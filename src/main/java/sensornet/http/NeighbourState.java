@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import sensornet.json.JsonReader;
-import sensornet.json.JsonWriter;
-import sensornet.sensor.SilentSensor;
-import sensornet.status.StatusJson;
+import sensornet.base.json.JsonReader;
+import sensornet.base.json.JsonWriter;
+import sensornet.domain.health.SilentSensor;
+import sensornet.monitor.status.StatusJson;
 
 /**
  * What this peer's page shows of another peer. It comes from that peer's {@code /status}, or from a stranger who answers in its place:

@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import sensornet.base.json.JsonWriter;
 import sensornet.client.HttpText;
 import sensornet.client.HttpText.Said;
 import sensornet.client.PeerFinder;
 import sensornet.client.PeerFinder.Found;
-import sensornet.json.JsonWriter;
 import sensornet.model.Member;
 import sensornet.model.View;
-import sensornet.status.Snapshot;
-import sensornet.status.StatusSource;
+import sensornet.monitor.status.Snapshot;
+import sensornet.monitor.status.StatusSource;
 
 /**
  * Asks the other members of the view for their state, while somebody looks at this peer's page, and at most once in two

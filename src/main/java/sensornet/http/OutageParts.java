@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import sensornet.internal.series.Gaps;
-import sensornet.query.SensorHistory;
+import sensornet.domain.series.Gaps;
+import sensornet.monitor.query.SensorHistory;
 
 /**
  * Collects the time buckets (parts) of a history query, and forwards an empty bucket only where the sensor had an outage. A chart breaks

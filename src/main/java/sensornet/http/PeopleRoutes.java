@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import sensornet.internal.health.Finding;
-import sensornet.json.JsonWriter;
-import sensornet.logbook.Edit;
-import sensornet.logbook.Logbook;
-import sensornet.notify.ChannelHealth;
-import sensornet.notify.PeopleDesk;
-import sensornet.notify.PersonText;
-import sensornet.notify.Phone;
-import sensornet.notify.Receipt;
-import sensornet.notify.delivery.Person;
-import sensornet.summary.DrillBook;
+import sensornet.base.json.JsonWriter;
+import sensornet.domain.health.Finding;
+import sensornet.monitor.notify.PeopleDesk;
+import sensornet.monitor.notify.PersonText;
+import sensornet.monitor.notify.delivery.ChannelHealth;
+import sensornet.monitor.notify.delivery.Person;
+import sensornet.monitor.notify.delivery.Phone;
+import sensornet.monitor.notify.delivery.Receipt;
+import sensornet.monitor.summary.DrillBook;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.Logbook;
 
 /**
  * Serves {@code /people} and its subpaths. Even {@code /people/show} needs the owner's token, because anyone who knows a person's ntfy

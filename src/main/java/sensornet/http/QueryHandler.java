@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import sensornet.base.json.JsonWriter;
 import sensornet.base.text.MomentText;
-import sensornet.catalog.Catalog;
-import sensornet.internal.timeline.LiveTimeline;
-import sensornet.internal.timeline.SensorLife;
-import sensornet.json.JsonWriter;
-import sensornet.payload.Ids;
-import sensornet.payload.QuantityNames;
-import sensornet.query.SensorHistory;
+import sensornet.model.payload.Ids;
+import sensornet.model.payload.QuantityNames;
+import sensornet.monitor.catalog.Catalog;
+import sensornet.monitor.query.SensorHistory;
+import sensornet.monitor.timeline.LiveTimeline;
+import sensornet.monitor.timeline.SensorLife;
 
 /**
  * {@code /query?sensor=ID&quantity=NAME&from=TIME&to=TIME&points=N&format=json|csv}: a sensor's history in equal parts of time,

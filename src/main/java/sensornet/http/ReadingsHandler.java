@@ -19,25 +19,25 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import sensornet.catalog.Catalog;
 import sensornet.client.ReadingFeed;
-import sensornet.export.RowFilter;
-import sensornet.export.RowFormat;
-import sensornet.export.RowOutput;
-import sensornet.export.RowOutput.Provenance;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.CommittedReading.Value;
 import sensornet.feed.RecordFeed;
 import sensornet.feed.Replay;
-import sensornet.internal.revision.Revision;
-import sensornet.internal.series.UndoneImports;
-import sensornet.journal.Positions;
+import sensornet.feed.Revision;
+import sensornet.feed.UndoneImports;
+import sensornet.feed.format.RowFilter;
+import sensornet.feed.format.RowFormat;
+import sensornet.feed.format.RowOutput;
+import sensornet.feed.format.RowOutput.Provenance;
 import sensornet.model.ViewId;
-import sensornet.query.CsvReadings;
-import sensornet.query.SensorHistory;
-import sensornet.query.SensorTable;
-import sensornet.query.SensorTable.Last;
-import sensornet.query.Stretches;
+import sensornet.monitor.catalog.Catalog;
+import sensornet.monitor.query.CsvReadings;
+import sensornet.monitor.query.SensorHistory;
+import sensornet.monitor.query.SensorTable;
+import sensornet.monitor.query.SensorTable.Last;
+import sensornet.monitor.query.Stretches;
+import sensornet.replication.journal.Positions;
 
 /**
  * {@code /readings?from=1&follow&format=csv|json|influx&limit=N&sensor=ID&since=T&until=T&quantity=NAME&identity}:

@@ -3,10 +3,10 @@ package sensornet.http;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
-import sensornet.csvfile.SensorFile;
-import sensornet.query.CsvReadings;
-import sensornet.query.SensorHistory;
-import sensornet.query.SensorTable;
+import sensornet.monitor.query.CsvReadings;
+import sensornet.monitor.query.SensorHistory;
+import sensornet.monitor.query.SensorTable;
+import sensornet.replication.csvfile.SensorFile;
 
 /**
  * Lists the sensors that a change request may refer to. It also reads the CSV files, because under heavy load, such as an import, the table

@@ -8,12 +8,12 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
 import java.util.Objects;
-import sensornet.alarm.ProbeRole;
-import sensornet.catalog.Catalog;
-import sensornet.catalog.SensorProbes;
-import sensornet.csvfile.SensorFile;
-import sensornet.query.SensorTable.Last;
-import sensornet.status.StatusJson;
+import sensornet.monitor.alarm.notice.ProbeRole;
+import sensornet.monitor.catalog.Catalog;
+import sensornet.monitor.catalog.SensorProbes;
+import sensornet.monitor.query.SensorTable.Last;
+import sensornet.monitor.status.StatusJson;
+import sensornet.replication.csvfile.SensorFile;
 
 /**
  * The newest values of the sensors for {@code /metrics}. Their number is bounded, because a metrics database cannot

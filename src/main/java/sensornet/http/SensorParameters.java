@@ -3,9 +3,9 @@ package sensornet.http;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import sensornet.catalog.Catalog;
-import sensornet.payload.Ids;
-import sensornet.query.CsvReadings;
+import sensornet.model.payload.Ids;
+import sensornet.monitor.catalog.Catalog;
+import sensornet.monitor.query.CsvReadings;
 
 /** Resolves the {@code sensor} parameters of {@code /readings} to ids, since rows contain ids but no names. */
 record SensorParameters(Catalog catalog, CsvReadings files) {

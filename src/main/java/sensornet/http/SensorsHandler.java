@@ -14,19 +14,19 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
-import sensornet.alarm.PresentState;
-import sensornet.alarm.ProbeRole;
-import sensornet.catalog.Catalog;
-import sensornet.catalog.Derived;
-import sensornet.catalog.SensorProbes;
+import sensornet.base.json.JsonWriter;
+import sensornet.domain.choice.SensorOrigins;
+import sensornet.domain.health.SilentSensor;
+import sensornet.domain.series.MeaningJson;
 import sensornet.feed.CommittedReading;
-import sensornet.internal.choice.SensorOrigins;
-import sensornet.internal.series.MeaningJson;
-import sensornet.json.JsonWriter;
-import sensornet.query.NaturalOrder;
-import sensornet.query.SensorTable.Last;
-import sensornet.sensor.SilentSensor;
-import sensornet.status.StatusJson;
+import sensornet.monitor.alarm.notice.PresentState;
+import sensornet.monitor.alarm.notice.ProbeRole;
+import sensornet.monitor.catalog.Catalog;
+import sensornet.monitor.catalog.Derived;
+import sensornet.monitor.catalog.SensorProbes;
+import sensornet.monitor.query.NaturalOrder;
+import sensornet.monitor.query.SensorTable.Last;
+import sensornet.monitor.status.StatusJson;
 
 /**
  * {@code /sensors?match=TEXT&from=N&limit=N&sort=ORDER&first=ID&hidden}: the newest values of sensors whose id, name or place contains the text, and the

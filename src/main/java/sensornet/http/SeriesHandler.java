@@ -11,14 +11,14 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import sensornet.csvfile.CsvBlocks;
-import sensornet.csvfile.CsvName;
-import sensornet.csvfile.CsvRow;
-import sensornet.csvfile.SensorFile;
-import sensornet.internal.series.RowMask;
-import sensornet.json.JsonWriter;
-import sensornet.payload.Ids;
-import sensornet.status.StatusJson;
+import sensornet.base.json.JsonWriter;
+import sensornet.feed.RowMask;
+import sensornet.model.payload.Ids;
+import sensornet.monitor.status.StatusJson;
+import sensornet.replication.csvfile.CsvBlocks;
+import sensornet.replication.csvfile.CsvName;
+import sensornet.replication.csvfile.CsvRow;
+import sensornet.replication.csvfile.SensorFile;
 
 /**
  * {@code /series?sensor=ID[&since=SEQUENCE][&all]}, for programs written against 0.1.0: the newest rows of a sensor, or with

@@ -5,9 +5,9 @@ import io.nayuki.qrcodegen.QrCode;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import sensornet.internal.choice.GroupSetting;
-import sensornet.json.JsonWriter;
-import sensornet.logbook.Logbook;
+import sensornet.base.json.JsonWriter;
+import sensornet.domain.choice.GroupSetting;
+import sensornet.replication.logbook.Logbook;
 
 /**
  * Serves the link for sharing the dashboard, and the manifest for adding it to a home screen. Neither leaks a token: both return only the

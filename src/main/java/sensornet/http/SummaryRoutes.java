@@ -4,14 +4,14 @@ import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Semaphore;
-import sensornet.catalog.CatalogDesk;
-import sensornet.json.JsonWriter;
-import sensornet.logbook.Logbook;
-import sensornet.summary.DrillStatus;
-import sensornet.summary.Summaries;
-import sensornet.summary.SummaryBook;
-import sensornet.summary.SummaryList;
-import sensornet.summary.SummaryText;
+import sensornet.base.json.JsonWriter;
+import sensornet.monitor.catalog.CatalogDesk;
+import sensornet.monitor.summary.DrillStatus;
+import sensornet.monitor.summary.Summaries;
+import sensornet.monitor.summary.SummaryBook;
+import sensornet.monitor.summary.SummaryList;
+import sensornet.monitor.summary.SummaryText;
+import sensornet.replication.logbook.Logbook;
 
 /** Serves {@code /summary}, {@code /drill} and their subpaths. */
 final class SummaryRoutes {

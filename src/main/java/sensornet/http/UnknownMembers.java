@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import sensornet.json.JsonReader;
-import sensornet.json.JsonWriter;
+import sensornet.base.json.JsonReader;
+import sensornet.base.json.JsonWriter;
 
 /**
  * Wraps a change, and warns in its response about the parts of the request that it ignored. Refusing them would break programs that have

@@ -6,7 +6,7 @@ import java.util.Map;
  * What a journal has to know of the entries that it no longer holds, because all peers have agreed that they are too old. It is a
  * function of the entries {@code 1..seq}, so it is the same at every peer.
  *
- * <p>See "Retention" in docs/protocol.md.
+ * <p>See "Retention" in docs/internals/protocol.md.
  *
  * @param seq the last entry that is not held; the journal begins with the next one
  * @param hash the running hash over {@code 1..seq}

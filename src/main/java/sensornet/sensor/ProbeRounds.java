@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.model.Run;
-import sensornet.payload.Payload;
+import sensornet.model.payload.Payload;
 import sensornet.sensor.source.PolledSource;
 import sensornet.sensor.source.ReadingSink;
 

@@ -1,11 +1,11 @@
 package sensornet.sensor;
 
 import java.nio.file.Path;
+import sensornet.replication.store.directory.DataDirectory;
 import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.RepeatFilter;
 import sensornet.sensor.source.SettledIds;
 import sensornet.sensor.source.SourceSharing;
-import sensornet.store.DataDirectory;
 
 /**
  * What sensors know of the peer that runs them.

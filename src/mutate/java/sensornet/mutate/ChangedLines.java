@@ -27,7 +27,7 @@ public final class ChangedLines implements MutationInterceptorFactory, MutationI
         }
     }
 
-    /** Such as {@code src/main/java/sensornet/order/Outbox.java:42}. */
+    /** Such as {@code src/main/java/sensornet/replication/order/Outbox.java:42}. */
     static String place(MutationDetails mutant) {
         String directory = mutant.getClassName().getPackage().asInternalName();
         return "src/main/java/" + directory + "/" + mutant.getFilename() + ":" + mutant.getLineNumber();

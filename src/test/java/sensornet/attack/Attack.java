@@ -159,7 +159,7 @@ enum Attack {
             return NOTHING;
         }
     },
-    /** Each time it holds the stream until it is given up, and waits longer before it is let in again: see docs/evidence.md. */
+    /** Each time it holds the stream until it is given up, and waits longer before it is let in again: see docs/internals/evidence.md. */
     DEAF_MEMBER("joins, acknowledges nothing, and joins again: documented as one that spoils") {
         @Override
         Supplier<String> begin(Stranger me) throws IOException {
@@ -172,7 +172,7 @@ enum Attack {
             return true;
         }
     },
-    /** Whom the others believe, they believe: see docs/evidence.md, "Known weaknesses". */
+    /** Whom the others believe, they believe: see docs/internals/evidence.md, "Known weaknesses". */
     STOLEN_NAMES("the same in the names of members, once a second: documented as one that spoils") {
         @Override
         Supplier<String> begin(Stranger me) {

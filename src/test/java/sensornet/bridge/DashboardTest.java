@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sensornet.json.JsonReader;
-import sensornet.json.JsonWriter;
+import sensornet.base.json.JsonReader;
+import sensornet.base.json.JsonWriter;
 
 /** What the Grafana dashboard for Prometheus shows when sensors and peers die. */
 class DashboardTest {

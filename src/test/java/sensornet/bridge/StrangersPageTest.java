@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import sensornet.base.Counters;
+import sensornet.bridge.common.ProgressLine;
 import sensornet.bridge.mqtt.MqttOutput;
 import sensornet.bridge.mqtt.MqttOutputs;
 import sensornet.bridge.mqtt.Publication;

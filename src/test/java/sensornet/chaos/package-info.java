@@ -1,2 +1,2 @@
-/** Rough weather for real peers, from a seed: {@code scripts/chaos.sh}; see {@code docs/evidence.md}. */
+/** Rough weather for real peers, from a seed: {@code scripts/chaos.sh}; see {@code docs/internals/evidence.md}. */
 package sensornet.chaos;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Model.CommandSpec;
 import sensornet.Needs;
-import sensornet.cli.command.ManCommand;
+import sensornet.cli.common.Opt;
 
 /** What is generated from the options: help, completion, manual. */
 class DocumentsTest {

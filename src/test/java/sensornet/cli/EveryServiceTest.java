@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import sensornet.notify.NotifySettings;
-import sensornet.notify.channel.ChannelOption;
-import sensornet.notify.channel.NotificationService;
+import sensornet.monitor.notify.NotifySettings;
+import sensornet.monitor.notify.channel.ChannelOption;
+import sensornet.monitor.notify.channel.NotificationService;
 
 /**
  * What holds for every service: no usage error prints its secret, wherever its URL has got to by mistake; two receivers stay two; and the

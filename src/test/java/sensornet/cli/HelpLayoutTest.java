@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.CommandSpec;
-import sensornet.notify.channel.NotificationService;
+import sensornet.monitor.notify.channel.NotificationService;
 
 /** Checks the headings and lists that make {@code --help} easy to scan. */
 class HelpLayoutTest {

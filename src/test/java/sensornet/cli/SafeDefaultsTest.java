@@ -15,6 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.PeerConfig;
+import sensornet.cli.common.ConfigReader;
+import sensornet.cli.common.EmbeddedOptions;
+import sensornet.cli.common.RawOptions;
+import sensornet.cli.common.UsageException;
 import sensornet.tls.GroupKey;
 import sensornet.tls.TestCa;
 

@@ -3,8 +3,8 @@ package sensornet.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Map;
-import sensornet.export.RowFormat;
-import sensornet.json.JsonReader;
+import sensornet.base.json.JsonReader;
+import sensornet.feed.format.RowFormat;
 
 /** Runs within the fuzz target for imports: each line of a tail is refused, or can be written as JSON and for InfluxDB. */
 public final class RowInputFuzz {

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import sensornet.export.RowFormat;
-import sensornet.json.JsonReader;
+import sensornet.base.json.JsonReader;
+import sensornet.feed.format.RowFormat;
 
 class RowInputTest {
     private static final String HEADER = String.join(",", RowFormat.COLUMNS) + ",origin,n,position,lux,co2_ppm";

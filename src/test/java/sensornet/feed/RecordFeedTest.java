@@ -18,7 +18,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sensornet.internal.series.UndoneImports;
 
 class RecordFeedTest {
     private static final long DAY = 86_400_000;

@@ -8,20 +8,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import sensornet.feed.CommittedReading.Value;
-import sensornet.journal.JournalState;
-import sensornet.journal.StoreEvents;
-import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
 import sensornet.model.Run;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
-import sensornet.query.CsvReadings;
-import sensornet.query.Histories;
-import sensornet.query.SensorHistory;
-import sensornet.store.RealDisk;
-import sensornet.store.Store;
-import sensornet.store.Stores;
+import sensornet.monitor.query.CsvReadings;
+import sensornet.monitor.query.Histories;
+import sensornet.monitor.query.SensorHistory;
+import sensornet.replication.journal.JournalState;
+import sensornet.replication.journal.StoreEvents;
+import sensornet.replication.journal.StoreOp;
+import sensornet.replication.store.Store;
+import sensornet.replication.store.Stores;
+import sensornet.replication.store.directory.RealDisk;
 
 /** A real store in a directory, driven by the test in place of the protocol. */
 public final class TestRecord implements StoreEvents, AutoCloseable {

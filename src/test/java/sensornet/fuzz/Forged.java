@@ -9,10 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.model.Member;
 import sensornet.model.ViewId;
-import sensornet.wire.Codec;
-import sensornet.wire.CodecFuzz;
-import sensornet.wire.Message;
-import sensornet.wire.WireException;
+import sensornet.replication.wire.Codec;
+import sensornet.replication.wire.CodecFuzz;
+import sensornet.replication.wire.Message;
+import sensornet.replication.wire.WireException;
 
 /** Lines of one message with each field missing, doubled, huge, negative, somebody else's, or no field at all. */
 final class Forged {

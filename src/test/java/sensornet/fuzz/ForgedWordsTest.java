@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import sensornet.model.Member;
-import sensornet.wire.Message;
+import sensornet.replication.wire.Message;
 
 /**
  * Every message there is, with every field forged, said to leader and members of a real group. No word of a stranger

@@ -6,10 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import sensornet.group.PeerEvents.ProbeResult;
 import sensornet.model.Identity;
 import sensornet.model.Member;
-import sensornet.wire.Message;
+import sensornet.replication.group.PeerEvents.ProbeResult;
+import sensornet.replication.wire.Message;
 
 /** Three peers that talk to each other at once, and what each of them was told, as {@link Script}s. */
 final class FuzzedTrio {

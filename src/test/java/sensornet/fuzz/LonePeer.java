@@ -7,19 +7,19 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
-import sensornet.group.Effects;
-import sensornet.group.PeerEvents.ProbeResult;
-import sensornet.group.Priority;
-import sensornet.group.Settings;
-import sensornet.journal.StoreOp;
 import sensornet.model.GroupOptions;
 import sensornet.model.Member;
-import sensornet.protocol.PeerProtocol;
-import sensornet.store.MemoryDisk;
-import sensornet.store.Store;
-import sensornet.store.Stores;
-import sensornet.wire.Codec;
-import sensornet.wire.Message;
+import sensornet.replication.PeerProtocol;
+import sensornet.replication.group.Effects;
+import sensornet.replication.group.PeerEvents.ProbeResult;
+import sensornet.replication.group.Priority;
+import sensornet.replication.group.Settings;
+import sensornet.replication.journal.StoreOp;
+import sensornet.replication.store.MemoryDisk;
+import sensornet.replication.store.Store;
+import sensornet.replication.store.Stores;
+import sensornet.replication.wire.Codec;
+import sensornet.replication.wire.Message;
 
 /**
  * The real protocol, codec and store of one peer, without network, threads or time of its own: a test says what comes in

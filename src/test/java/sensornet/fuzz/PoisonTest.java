@@ -7,14 +7,14 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import sensornet.group.Phase;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.Standing;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
-import sensornet.wire.Message;
+import sensornet.replication.group.Phase;
+import sensornet.replication.wire.Message;
 
 /** Words that are well-formed, and absurd: none of them spoils a group for ever, ends a peer or fills its memory. */
 @Tag("long")
@@ -140,8 +140,8 @@ class PoisonTest {
         assertTrue(one.probes.size() > 10, "a beacon costs a question");
         one.protocol.onDatagram(beacon(other));
         assertTrue(one.probes.contains(other));
-        one.answerProbes(m -> m.equals(other) ? sensornet.group.PeerEvents.ProbeResult.ALIVE
-                : sensornet.group.PeerEvents.ProbeResult.SILENT);
+        one.answerProbes(m -> m.equals(other) ? sensornet.replication.group.PeerEvents.ProbeResult.ALIVE
+                : sensornet.replication.group.PeerEvents.ProbeResult.SILENT);
         assertTrue(one.sent.stream().anyMatch(s -> s.to().equals(other) && s.message() instanceof Message.AddedToNetwork),
                 "the one that is there is asked, whatever was forged before");
     }

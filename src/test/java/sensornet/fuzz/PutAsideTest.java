@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import sensornet.model.Identity;
 import sensornet.model.Member;
-import sensornet.wire.Message;
+import sensornet.replication.wire.Message;
 
 /** Whatever ends a peer, what its sensors gave and no group took is on disk for the next start. */
 class PutAsideTest {

@@ -3,12 +3,12 @@ package sensornet.fuzz;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import sensornet.group.PeerEvents.ProbeResult;
 import sensornet.model.Identity;
 import sensornet.model.Member;
-import sensornet.wire.Codec;
-import sensornet.wire.Message;
-import sensornet.wire.WireException;
+import sensornet.replication.group.PeerEvents.ProbeResult;
+import sensornet.replication.wire.Codec;
+import sensornet.replication.wire.Message;
+import sensornet.replication.wire.WireException;
 
 /**
  * What happens to one peer, as text, a line each; what is no such line is nothing:

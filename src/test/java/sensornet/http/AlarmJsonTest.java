@@ -9,13 +9,13 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import sensornet.alarm.AlarmBoard;
-import sensornet.alarm.RuleException;
-import sensornet.alarm.RuleParser;
-import sensornet.catalog.Catalog;
-import sensornet.internal.quantity.TemperatureScale;
-import sensornet.notify.Receipt;
-import sensornet.notify.delivery.SendProblem;
+import sensornet.domain.quantity.TemperatureScale;
+import sensornet.monitor.alarm.notice.AlarmBoard;
+import sensornet.monitor.alarm.rule.RuleException;
+import sensornet.monitor.alarm.rule.RuleParser;
+import sensornet.monitor.catalog.Catalog;
+import sensornet.monitor.notify.delivery.Receipt;
+import sensornet.monitor.notify.delivery.SendProblem;
 
 /** The page's form writes a rule anew from these members, and would drop what they do not tell. */
 class AlarmJsonTest {

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import sensornet.Needs;
 import sensornet.base.Counters;
-import sensornet.cli.ChangeTarget;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.ChangeTarget;
+import sensornet.cli.common.UsageException;
 import sensornet.client.HttpText;
 
 class ChangesTest {

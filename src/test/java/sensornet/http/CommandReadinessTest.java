@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import sensornet.group.Phase;
-import sensornet.logbook.Roster;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.View;
-import sensornet.status.Snapshot;
+import sensornet.monitor.status.Snapshot;
+import sensornet.replication.group.Phase;
+import sensornet.replication.logbook.Roster;
 
 class CommandReadinessTest {
     @ParameterizedTest

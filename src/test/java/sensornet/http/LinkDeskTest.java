@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import sensornet.logbook.Edit;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.MemoryLogbooks;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.MemoryLogbooks;
 import sensornet.tls.GroupKey;
 
 class LinkDeskTest {

@@ -28,13 +28,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import sensornet.base.Counters;
-import sensornet.catalog.Catalog;
 import sensornet.cli.command.TailCommand;
 import sensornet.client.HttpText;
 import sensornet.feed.RecordFeed;
 import sensornet.feed.TestRecord;
-import sensornet.query.CsvReadings;
-import sensornet.query.SensorTable;
+import sensornet.monitor.catalog.Catalog;
+import sensornet.monitor.query.CsvReadings;
+import sensornet.monitor.query.SensorTable;
 
 /** What {@code /readings} and {@code tail} print. */
 class ReadingsOutputTest {

@@ -17,15 +17,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.base.Counters;
-import sensornet.catalog.LiveCatalog;
-import sensornet.cli.ChangeTarget;
+import sensornet.cli.common.ChangeTarget;
 import sensornet.client.HttpText;
 import sensornet.feed.TestRecord;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.MemoryLogbooks;
+import sensornet.monitor.catalog.LiveCatalog;
+import sensornet.monitor.query.CsvReadings;
+import sensornet.monitor.query.SensorTable;
 import sensornet.process.Await;
-import sensornet.query.CsvReadings;
-import sensornet.query.SensorTable;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.MemoryLogbooks;
 
 /** The table of current values follows no feed here, so it stays behind the files as in a flood. */
 class RecordedSensorsTest {

@@ -14,9 +14,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.base.Counters;
+import sensornet.base.json.JsonReader;
 import sensornet.client.HttpText;
-import sensornet.internal.series.RowMask;
-import sensornet.json.JsonReader;
+import sensornet.feed.RowMask;
 
 /** {@code /series} answers as release 0.1.0 did. */
 class SeriesTest {

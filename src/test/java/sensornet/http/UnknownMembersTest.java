@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
-import sensornet.cli.ChangeTarget;
-import sensornet.cli.UsageException;
+import sensornet.base.json.JsonReader;
+import sensornet.base.json.JsonWriter;
+import sensornet.cli.common.ChangeTarget;
+import sensornet.cli.common.UsageException;
 import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
-import sensornet.json.JsonReader;
-import sensornet.json.JsonWriter;
 
 class UnknownMembersTest {
     private static String respond(String body, String response) throws IOException {

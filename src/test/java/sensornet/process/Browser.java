@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
-import sensornet.json.JsonReader;
-import sensornet.json.JsonWriter;
+import sensornet.base.json.JsonReader;
+import sensornet.base.json.JsonWriter;
 
 /** A real headless Chromium with one page, driven through its DevTools protocol. */
 public final class Browser implements AutoCloseable, WebSocket.Listener {

@@ -7,7 +7,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Map;
-import sensornet.json.JsonReader;
+import sensornet.base.json.JsonReader;
 
 /** Sends HTTP requests to a {@link PeerProcess}. */
 public final class PeerHttp {

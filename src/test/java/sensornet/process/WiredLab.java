@@ -16,8 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import sensornet.base.json.JsonWriter;
 import sensornet.client.ChangeAccess;
-import sensornet.json.JsonWriter;
 import sensornet.sensor.device.FakeSysfs;
 
 /** Runs real peers that each see their own stand-in for {@code /sys}, and plugs 1-Wire probes into them. */

@@ -12,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.Needs;
+import sensornet.domain.health.Measuring;
 import sensornet.sensor.device.FakeSysfs;
 import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.RepeatFilter;

@@ -22,17 +22,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FullTier;
-import sensornet.catalog.Catalog;
-import sensornet.catalog.CatalogDesk;
-import sensornet.internal.calibration.TemperatureOffsets;
-import sensornet.internal.choice.ConnectedProbes;
-import sensornet.internal.choice.ProbeClaim;
-import sensornet.internal.choice.ProbeState;
-import sensornet.internal.choice.ProbeUse;
-import sensornet.logbook.Edit;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.MemoryLogbooks;
+import sensornet.domain.calibration.TemperatureOffsets;
+import sensornet.domain.choice.ConnectedProbes;
+import sensornet.domain.choice.ProbeClaim;
+import sensornet.domain.choice.ProbeState;
+import sensornet.domain.choice.ProbeUse;
+import sensornet.monitor.catalog.Catalog;
+import sensornet.monitor.catalog.CatalogDesk;
 import sensornet.process.Await;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.MemoryLogbooks;
 import sensornet.sensor.device.FakeSysfs;
 
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the stand-in for sysfs needs Linux")

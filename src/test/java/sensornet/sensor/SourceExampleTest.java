@@ -15,6 +15,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.domain.health.Measuring;
 import sensornet.sensor.guard.Gate;
 import sensornet.sensor.guard.GuardedPoll;
 import sensornet.sensor.guard.Ranges;
@@ -33,7 +34,7 @@ class SourceExampleTest {
     @Test
     @Tag("long")
     void theSourceInTheDocsCompilesAndItsLineFitsIntoSources() throws Exception {
-        String page = Files.readString(Path.of("docs", "architecture.md"));
+        String page = Files.readString(Path.of("docs", "internals", "architecture.md"));
         String section = page.substring(page.indexOf("## Adding a sensor source"));
         List<String> code = new ArrayList<>();
         Matcher block = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(section);

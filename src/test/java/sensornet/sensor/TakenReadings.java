@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import sensornet.model.Run;
-import sensornet.payload.Payload;
+import sensornet.model.payload.Payload;
 import sensornet.sensor.source.ReadingSink;
 
 /** A sink that takes everything and checks each put. */

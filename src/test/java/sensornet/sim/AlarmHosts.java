@@ -14,22 +14,22 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToLongFunction;
-import sensornet.alarm.AlarmMember;
-import sensornet.alarm.Lookback;
-import sensornet.alarm.MemoryReadings;
-import sensornet.alarm.Now;
-import sensornet.alarm.OwnHost;
-import sensornet.alarm.Rule;
-import sensornet.alarm.SensorNames;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.ImportedRows;
-import sensornet.logbook.Edit;
-import sensornet.logbook.EventId;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.LogbookEvent;
-import sensornet.logbook.Roster;
-import sensornet.notify.delivery.ChannelSpec;
-import sensornet.notify.delivery.Delivery;
+import sensornet.monitor.alarm.AlarmMember;
+import sensornet.monitor.alarm.MemoryReadings;
+import sensornet.monitor.alarm.OwnHost;
+import sensornet.monitor.alarm.rule.Lookback;
+import sensornet.monitor.alarm.rule.Now;
+import sensornet.monitor.alarm.rule.Rule;
+import sensornet.monitor.alarm.rule.SensorNames;
+import sensornet.monitor.notify.delivery.ChannelSpec;
+import sensornet.monitor.notify.delivery.Delivery;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.EventId;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.LogbookEvent;
+import sensornet.replication.logbook.Roster;
 
 /** Puts the real watcher and delivery on each simulated process, over its real logbook and the readings that its protocol commits. */
 final class AlarmHosts {

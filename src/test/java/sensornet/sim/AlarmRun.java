@@ -11,17 +11,17 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import sensornet.alarm.AlarmBoard;
-import sensornet.alarm.AlarmDesk;
-import sensornet.alarm.Notice;
-import sensornet.alarm.RuleException;
 import sensornet.http.AlarmService;
-import sensornet.logbook.Edit;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.LogbookEvent;
-import sensornet.logbook.Roster;
-import sensornet.notify.delivery.Delivery;
-import sensornet.notify.delivery.SendResult;
+import sensornet.monitor.alarm.AlarmDesk;
+import sensornet.monitor.alarm.notice.AlarmBoard;
+import sensornet.monitor.alarm.notice.Notice;
+import sensornet.monitor.alarm.rule.RuleException;
+import sensornet.monitor.notify.delivery.Delivery;
+import sensornet.monitor.notify.delivery.SendResult;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.LogbookEvent;
+import sensornet.replication.logbook.Roster;
 import sensornet.sim.AlarmHosts.Host;
 
 /**

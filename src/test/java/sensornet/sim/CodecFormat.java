@@ -1,8 +1,8 @@
 package sensornet.sim;
 
-import sensornet.wire.Codec;
-import sensornet.wire.Message;
-import sensornet.wire.WireException;
+import sensornet.replication.wire.Codec;
+import sensornet.replication.wire.Message;
+import sensornet.replication.wire.WireException;
 
 /** The real codec; what it cannot carry or read back is a violation. */
 final class CodecFormat implements WireFormat {

@@ -6,10 +6,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import sensornet.group.Settings;
 import sensornet.model.Identity;
 import sensornet.model.View;
 import sensornet.model.ViewId;
+import sensornet.replication.group.Settings;
 
 /** After the faults: one group, nothing lost, identical files; within a bounded time, and staying so. */
 final class Convergence {

@@ -1,9 +1,9 @@
 package sensornet.sim;
 
-import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.model.Run;
-import sensornet.wire.Message;
+import sensornet.replication.journal.StoreOp;
+import sensornet.replication.wire.Message;
 
 /** Messages and operations as short lines of the trace. */
 final class Describe {

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import sensornet.group.Priority;
-import sensornet.group.Settings;
 import sensornet.model.GroupOptions;
-import sensornet.store.MemoryDisk;
+import sensornet.replication.group.Priority;
+import sensornet.replication.group.Settings;
+import sensornet.replication.store.MemoryDisk;
 
 /** One seed of the sweeps for disk faults. The seed decides the group, its options, and which ordinary faults accompany the disk's. */
 final class DiskFaultRun {

@@ -3,10 +3,10 @@ package sensornet.sim;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import sensornet.replication.store.MemoryDisk;
+import sensornet.replication.store.journal.Journal;
+import sensornet.replication.store.logbook.LogbookFile;
 import sensornet.sim.RepairAudit.Damage;
-import sensornet.store.MemoryDisk;
-import sensornet.store.log.Journal;
-import sensornet.store.logbook.LogbookFile;
 
 /** Damages sectors and kills startups, beside the other {@link Faults} and within the same limits of the quorum's contract. */
 final class DiskFaults {

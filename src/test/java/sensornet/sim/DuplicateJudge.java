@@ -5,8 +5,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import sensornet.alarm.Notice;
-import sensornet.logbook.Roster;
+import sensornet.monitor.alarm.notice.Notice;
+import sensornet.replication.logbook.Roster;
 import sensornet.sim.AlarmHosts.Host;
 
 /** Checks guarantee A3: a channel gets a message twice only for a reason that docs/guarantees.md names. Times are in milliseconds. */

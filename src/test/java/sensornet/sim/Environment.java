@@ -1,7 +1,7 @@
 package sensornet.sim;
 
 import java.util.function.Function;
-import sensornet.store.MemoryDisk;
+import sensornet.replication.store.MemoryDisk;
 
 /**
  * What is simulated: which protocol, over which codec and which disks.

@@ -9,9 +9,9 @@ import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import sensornet.journal.StoreOp;
 import sensornet.model.Member;
-import sensornet.wire.Message;
+import sensornet.replication.journal.StoreOp;
+import sensornet.replication.wire.Message;
 
 /**
  * Enumerates the faults that random seeds only sample: each fault, at each peer, after each step of a {@link FaultStory}.

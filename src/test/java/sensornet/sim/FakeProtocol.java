@@ -3,10 +3,6 @@ package sensornet.sim;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
-import sensornet.group.Effects;
-import sensornet.group.Settings;
-import sensornet.journal.Recovered;
-import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.model.History;
 import sensornet.model.Identity;
@@ -15,7 +11,11 @@ import sensornet.model.Run;
 import sensornet.model.View;
 import sensornet.model.ViewId;
 import sensornet.model.ViewMark;
-import sensornet.wire.Message;
+import sensornet.replication.group.Effects;
+import sensornet.replication.group.Settings;
+import sensornet.replication.journal.Recovered;
+import sensornet.replication.journal.StoreOp;
+import sensornet.replication.wire.Message;
 
 /** For testing the stage, not the play: every peer leads a group of one, and says so on the network. */
 final class FakeProtocol extends SilentStoreEvents implements ProtocolUnderTest {

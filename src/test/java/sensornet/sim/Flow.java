@@ -1,6 +1,6 @@
 package sensornet.sim;
 
-import sensornet.wire.Message;
+import sensornet.replication.wire.Message;
 
 /** Messages of one kind from one peer to another, as a named scenario speaks of them; null stands for any. */
 record Flow(Class<? extends Message> kind, String from, String to) {

@@ -2,9 +2,9 @@ package sensornet.sim;
 
 import java.util.List;
 import java.util.Map;
-import sensornet.group.Priority;
-import sensornet.group.Settings;
 import sensornet.model.GroupOptions;
+import sensornet.replication.group.Priority;
+import sensornet.replication.group.Settings;
 
 /**
  * The size and options of a {@link SteppedGroup}. All its peers run with {@code --keep-data}.

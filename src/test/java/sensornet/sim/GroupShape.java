@@ -4,8 +4,8 @@ import static sensornet.sim.Rng.mix;
 
 import java.util.HashMap;
 import java.util.Map;
-import sensornet.group.GroupView;
 import sensornet.model.ViewId;
+import sensornet.replication.group.GroupView;
 
 /** Reduces a group to two hashes. They cover relations and no numbers, so a long run can reach the same shape as a short one. */
 final class GroupShape {

@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
-import sensornet.alarm.AlarmDesk;
-import sensornet.alarm.Notice;
-import sensornet.alarm.RuleException;
-import sensornet.internal.health.DegradedHosts;
-import sensornet.internal.health.Finding;
-import sensornet.internal.health.Part;
-import sensornet.internal.health.SelfCheck;
-import sensornet.logbook.Edit;
-import sensornet.notify.delivery.ChannelSpec;
-import sensornet.notify.delivery.Delivery;
-import sensornet.notify.delivery.SendResult;
+import sensornet.domain.health.DegradedHosts;
+import sensornet.domain.health.Finding;
+import sensornet.domain.health.Part;
+import sensornet.domain.health.SelfCheck;
+import sensornet.monitor.alarm.AlarmDesk;
+import sensornet.monitor.alarm.notice.Notice;
+import sensornet.monitor.alarm.rule.RuleException;
+import sensornet.monitor.notify.delivery.ChannelSpec;
+import sensornet.monitor.notify.delivery.Delivery;
+import sensornet.monitor.notify.delivery.SendResult;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.wire.Message;
 import sensornet.sim.AlarmHosts.Host;
-import sensornet.wire.Message;
 
 /**
  * One seed of the promise A9. One part of one of three hosts stops while its heartbeats go on. Then one freezer thaws for long, one only

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import sensornet.alarm.RuleException;
+import sensornet.monitor.alarm.rule.RuleException;
 
 /** Runs {@link HalfHostRun} with each defect on each host. {@code -Dhalf.first=N -Dhalf.seeds=M} chooses other seeds. */
 @Tag("long")

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import sensornet.group.Priority;
-import sensornet.group.Settings;
 import sensornet.model.GroupOptions;
+import sensornet.replication.group.Priority;
+import sensornet.replication.group.Settings;
 
 /**
  * A lasting condition under which a group must record (G11). A few seeds are about one of them, and run with the product's timeouts.

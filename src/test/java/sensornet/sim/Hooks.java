@@ -1,8 +1,8 @@
 package sensornet.sim;
 
-import sensornet.journal.StoreOp;
 import sensornet.model.Member;
-import sensornet.wire.Message;
+import sensornet.replication.journal.StoreOp;
+import sensornet.replication.wire.Message;
 
 /** Called by the simulation at the points where faults are aimed; empty unless overridden. */
 interface Hooks {

@@ -9,9 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import sensornet.journal.JournalState;
-import sensornet.journal.Recovered;
-import sensornet.journal.StoreOp;
 import sensornet.model.Base;
 import sensornet.model.History;
 import sensornet.model.Identity;
@@ -19,7 +16,10 @@ import sensornet.model.Member;
 import sensornet.model.Offer;
 import sensornet.model.View;
 import sensornet.model.ViewId;
-import sensornet.wire.Message;
+import sensornet.replication.journal.JournalState;
+import sensornet.replication.journal.Recovered;
+import sensornet.replication.journal.StoreOp;
+import sensornet.replication.wire.Message;
 
 /** What must hold after every single event; each violation carries the invariant's name. */
 final class Invariants {

@@ -8,11 +8,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import sensornet.alarm.AlarmDesk;
-import sensornet.alarm.RuleException;
-import sensornet.logbook.Edit;
-import sensornet.notify.delivery.Delivery;
-import sensornet.notify.delivery.SendResult;
+import sensornet.monitor.alarm.AlarmDesk;
+import sensornet.monitor.alarm.rule.RuleException;
+import sensornet.monitor.notify.delivery.Delivery;
+import sensornet.monitor.notify.delivery.SendResult;
+import sensornet.replication.logbook.Edit;
 import sensornet.sim.AlarmHosts.Host;
 
 /**

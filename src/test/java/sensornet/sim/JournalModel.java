@@ -5,9 +5,9 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
-import sensornet.journal.StoreOp;
 import sensornet.model.Entries;
 import sensornet.model.Identity;
+import sensornet.replication.journal.StoreOp;
 
 /** What a host's journal must hold, followed operation by operation as its store carries them out. */
 final class JournalModel {

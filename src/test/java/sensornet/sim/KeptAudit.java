@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
-import sensornet.journal.StoreEvents.KeptResult;
 import sensornet.model.Identity;
 import sensornet.model.Run;
-import sensornet.store.MemoryDisk;
-import sensornet.store.log.KeptFiles;
+import sensornet.replication.journal.StoreEvents.KeptResult;
+import sensornet.replication.store.MemoryDisk;
+import sensornet.replication.store.journal.KeptFiles;
 
 /**
  * Checks kept and parked readings by reading their files. {@link SimHost#everHeld} cannot, because it forgets kept readings in a power

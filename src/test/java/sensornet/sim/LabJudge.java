@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import sensornet.alarm.Notice;
+import sensornet.monitor.alarm.notice.Notice;
 import sensornet.sim.LabWorld.Fact;
 import sensornet.sim.LabWorld.Moment;
 

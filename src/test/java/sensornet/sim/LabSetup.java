@@ -3,7 +3,7 @@ package sensornet.sim;
 import static sensornet.sim.Lab.MINUTE;
 
 import java.util.List;
-import sensornet.notify.delivery.ChannelSpec;
+import sensornet.monitor.notify.delivery.ChannelSpec;
 
 /**
  * How the owner has configured a {@link Lab}.

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import sensornet.logbook.Edit;
-import sensornet.logbook.EventId;
-import sensornet.logbook.LogbookEvent;
-import sensornet.logbook.LostEvents;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.EventId;
+import sensornet.replication.logbook.LogbookEvent;
+import sensornet.replication.logbook.LostEvents;
 
 /** Checks what becomes of the events in a damaged logbook (G12, A1). Sets of events are by their number in {@link Logbooks}. */
 final class LogbookLossAudit {

@@ -7,23 +7,23 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import sensornet.logbook.Edit;
-import sensornet.logbook.EventId;
-import sensornet.logbook.EventText;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.LogbookEvent;
-import sensornet.logbook.LostEvents;
-import sensornet.logbook.Roster;
+import java.util.stream.Stream;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.View;
 import sensornet.model.ViewId;
-import sensornet.store.MemoryDisk;
-import sensornet.store.logbook.LogbookFile;
-import sensornet.wire.Message;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.EventId;
+import sensornet.replication.logbook.EventText;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.LogbookEvent;
+import sensornet.replication.logbook.LostEvents;
+import sensornet.replication.logbook.Roster;
+import sensornet.replication.store.MemoryDisk;
+import sensornet.replication.store.logbook.LogbookFile;
+import sensornet.replication.wire.Message;
 
 /**
  * The logbooks of a run: people who edit a few keys on any host at any time, faults of the logbook's disk, and its invariants. In a

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import sensornet.logbook.Edit;
-import sensornet.logbook.Logbook.Outcome;
-import sensornet.store.MemoryDisk;
-import sensornet.store.logbook.LogbookFile;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.Logbook.Outcome;
+import sensornet.replication.store.MemoryDisk;
+import sensornet.replication.store.logbook.LogbookFile;
 
 /** The line that removes a rule rots while its host runs, and the host's partner never had it. The rule must stay removed (A1). */
 @Tag("long")

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import sensornet.alarm.Notice;
+import sensornet.monitor.alarm.notice.Notice;
 import sensornet.sim.LabWorld.Fact;
 import sensornet.sim.LabWorld.Moment;
 

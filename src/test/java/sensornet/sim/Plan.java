@@ -3,9 +3,9 @@ package sensornet.sim;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import sensornet.group.Priority;
-import sensornet.group.Settings;
 import sensornet.model.GroupOptions;
+import sensornet.replication.group.Priority;
+import sensornet.replication.group.Settings;
 
 /**
  * Everything a seed decides before the run: how many peers with which options, what network and disks, which faults.

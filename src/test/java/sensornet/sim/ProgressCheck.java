@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import sensornet.group.Settings;
 import sensornet.model.View;
+import sensornet.replication.group.Settings;
 
 /**
  * Checks G11. Without a quorum, the readings of every host must be ordered. With a quorum of N, those of at least N hosts must be, if

@@ -2,15 +2,15 @@ package sensornet.sim;
 
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
-import sensornet.group.Effects;
-import sensornet.group.PeerEvents;
-import sensornet.group.Settings;
-import sensornet.journal.JournalState;
-import sensornet.journal.Recovered;
 import sensornet.model.Member;
 import sensornet.model.View;
 import sensornet.model.ViewId;
-import sensornet.protocol.PeerProtocol;
+import sensornet.replication.PeerProtocol;
+import sensornet.replication.group.Effects;
+import sensornet.replication.group.PeerEvents;
+import sensornet.replication.group.Settings;
+import sensornet.replication.journal.JournalState;
+import sensornet.replication.journal.Recovered;
 
 /** The protocol of one peer as the simulation drives it: the real one, a fake, or one with a deliberate defect. */
 interface ProtocolUnderTest extends PeerEvents {

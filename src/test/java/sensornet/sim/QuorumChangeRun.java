@@ -3,7 +3,7 @@ package sensornet.sim;
 import java.util.ArrayList;
 import java.util.List;
 import sensornet.model.Member;
-import sensornet.wire.Message;
+import sensornet.replication.wire.Message;
 
 /**
  * Some hosts have recorded with another quorum. Then all start with the plan's quorum, and their first rounds are interrupted. No data is

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import sensornet.client.ReadingProgress;
-import sensornet.journal.JournalState;
-import sensornet.journal.Positions;
+import sensornet.replication.journal.JournalState;
+import sensornet.replication.journal.Positions;
 
 /**
  * Programs that read what the peers have delivered, as {@code tail} does: each from any living peer, on any side of a partition,

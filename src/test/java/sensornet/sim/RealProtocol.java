@@ -2,17 +2,17 @@ package sensornet.sim;
 
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
-import sensornet.group.Effects;
-import sensornet.group.Settings;
-import sensornet.journal.JournalState;
-import sensornet.journal.Recovered;
 import sensornet.model.Base;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.View;
 import sensornet.model.ViewId;
-import sensornet.protocol.PeerProtocol;
-import sensornet.wire.Message;
+import sensornet.replication.PeerProtocol;
+import sensornet.replication.group.Effects;
+import sensornet.replication.group.Settings;
+import sensornet.replication.journal.JournalState;
+import sensornet.replication.journal.Recovered;
+import sensornet.replication.wire.Message;
 
 /** The product's own protocol. A deliberate defect overrides what it wants to spoil. */
 class RealProtocol implements ProtocolUnderTest {

@@ -2,11 +2,11 @@ package sensornet.sim;
 
 import java.util.ArrayList;
 import java.util.List;
-import sensornet.group.Effects;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.View;
-import sensornet.wire.Message;
+import sensornet.replication.group.Effects;
+import sensornet.replication.wire.Message;
 
 /** Does nothing but remember what the stage told it; numbers travel as rounds of ELECTION. */
 final class RecordingProtocol extends SilentStoreEvents implements ProtocolUnderTest {

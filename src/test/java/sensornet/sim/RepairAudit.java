@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import sensornet.model.History;
-import sensornet.store.Disk;
+import sensornet.replication.store.disk.Disk;
 
 /**
  * Checks what a startup makes of a power failure or of damaged sectors (G12), and excuses the losses that G12 allows from the other

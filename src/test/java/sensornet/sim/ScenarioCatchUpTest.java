@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.model.Standing;
 import sensornet.model.View;
 import sensornet.model.ViewId;
+import sensornet.replication.wire.Message;
 import sensornet.sim.ScenarioMessages.Held;
-import sensornet.wire.Message;
 
 /** Who may fetch the journal, how often it is asked for, and what a slow link or disk makes of that. */
 @Tag("long")

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import sensornet.store.log.JournalLine;
+import sensornet.replication.store.journal.JournalLine;
 
 /** G12: the journals of several hosts are damaged at once, and every row that was shown is still there, once and in its place. */
 @Tag("long")

@@ -6,11 +6,11 @@ import static sensornet.sim.Flow.flow;
 import java.util.List;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Test;
-import sensornet.group.Phase;
 import sensornet.model.ViewId;
+import sensornet.replication.group.Phase;
+import sensornet.replication.wire.Message;
+import sensornet.replication.wire.Message.RefuseReason;
 import sensornet.sim.ScenarioMessages.Held;
-import sensornet.wire.Message;
-import sensornet.wire.Message.RefuseReason;
 
 /** Elections that could wait for ever, or depose somebody healthy: attacks F10, F15, F16, F17. */
 class ScenarioElectionTest {

@@ -4,15 +4,15 @@ import static sensornet.sim.Flow.flow;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import sensornet.group.Phase;
 import sensornet.model.History;
 import sensornet.model.Report;
 import sensornet.model.Standing;
 import sensornet.model.View;
 import sensornet.model.ViewId;
 import sensornet.model.ViewSpan;
+import sensornet.replication.group.Phase;
+import sensornet.replication.wire.Message;
 import sensornet.sim.ScenarioMessages.Held;
-import sensornet.wire.Message;
 
 /**
  * Second lines: words that no peer of this release says, or that come too late. The first line is the one that makes sure that they are

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import sensornet.model.Entries;
 import sensornet.model.Run;
 import sensornet.model.Standing;
-import sensornet.wire.Codec;
-import sensornet.wire.Message;
+import sensornet.replication.wire.Codec;
+import sensornet.replication.wire.Message;
 
 /**
  * The everyday stories of a group, message by message, as files to read: who changes the protocol sees in the difference

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import sensornet.group.GroupView;
-import sensornet.group.Priority;
-import sensornet.group.Settings;
 import sensornet.model.GroupOptions;
 import sensornet.model.Identity;
 import sensornet.model.View;
 import sensornet.model.ViewId;
-import sensornet.wire.Message;
+import sensornet.replication.group.GroupView;
+import sensornet.replication.group.Priority;
+import sensornet.replication.group.Settings;
+import sensornet.replication.wire.Message;
 
 /**
  * A simulated group that does only what its script says: the language of the named scenarios. Peers are named highest

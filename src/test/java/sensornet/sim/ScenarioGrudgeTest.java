@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Test;
 import sensornet.model.Standing;
 import sensornet.model.View;
 import sensornet.model.ViewId;
-import sensornet.wire.Message;
+import sensornet.replication.wire.Message;
 
 /** Who hangs, or joins in vain, waits before it is let in again. That must not keep out whom the group needs, or others. */
 class ScenarioGrudgeTest {

@@ -5,7 +5,7 @@ import static sensornet.sim.Flow.flow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import sensornet.FullTier;
-import sensornet.wire.Message;
+import sensornet.replication.wire.Message;
 
 /**
  * A peer whose disk hangs still answers whatever needs no disk. It must not keep others waiting for what does. See G11 in

@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import sensornet.FullTier;
 import sensornet.model.ViewId;
+import sensornet.replication.wire.Message;
 import sensornet.sim.ScenarioMessages.Held;
-import sensornet.wire.Message;
 
 /** F31: the source of a catch-up fails after the cut. No disk is lost, so no shown row may change. */
 @FullTier

@@ -5,8 +5,8 @@ import static sensornet.sim.Flow.flow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import sensornet.model.ViewId;
+import sensornet.replication.wire.Message;
 import sensornet.sim.ScenarioMessages.Held;
-import sensornet.wire.Message;
 
 /** Journals that are copied, cut and compared at the wrong moment: attacks F5, F7, F8, F9, F12. */
 class ScenarioJournalTest {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sensornet.store.MemoryDisk;
+import sensornet.replication.store.MemoryDisk;
 
 /** Which journals count after a repair at startup: an unverified one never does, and a merely torn one always does (G7, G12). */
 @Tag("long")

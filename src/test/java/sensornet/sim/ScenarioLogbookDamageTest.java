@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import sensornet.logbook.Edit;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.Logbook.Outcome;
-import sensornet.logbook.LogbookEvent;
-import sensornet.store.MemoryDisk;
-import sensornet.store.logbook.LogbookFile;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.Logbook.Outcome;
+import sensornet.replication.logbook.LogbookEvent;
+import sensornet.replication.store.MemoryDisk;
+import sensornet.replication.store.logbook.LogbookFile;
 
 /** Lines of a logbook rot while its peer runs, and come back without a restart or a new view. */
 @Tag("long")

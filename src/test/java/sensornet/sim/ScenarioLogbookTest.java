@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import sensornet.FullTier;
-import sensornet.logbook.Edit;
-import sensornet.logbook.EventText;
-import sensornet.logbook.Events;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.Logbook.Outcome;
-import sensornet.logbook.LogbookEvent;
-import sensornet.logbook.LogbookFullException;
-import sensornet.wire.Message;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.EventText;
+import sensornet.replication.logbook.Events;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.Logbook.Outcome;
+import sensornet.replication.logbook.LogbookEvent;
+import sensornet.replication.logbook.LogbookFullException;
+import sensornet.replication.wire.Message;
 
 /** The logbook in a group. {@link Logbooks} checks each confirmation against the disks, and each "caught up" against the others. */
 @FullTier

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.replication.wire.Message;
 import sensornet.sim.ScenarioMessages.Held;
-import sensornet.wire.Message;
 
 /**
  * Hosts lose the end of their journal while their CSV files keep the rows, and another fault interrupts the recovery. Each scenario ends

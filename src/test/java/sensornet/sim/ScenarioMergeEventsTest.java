@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sensornet.group.ViewListener;
+import sensornet.replication.group.ViewListener;
 
 /** Both sides report a merge, and nobody mistakes an ordinary join for one. */
 class ScenarioMergeEventsTest {

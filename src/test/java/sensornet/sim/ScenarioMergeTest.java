@@ -8,8 +8,8 @@ import sensornet.model.Offer;
 import sensornet.model.Standing;
 import sensornet.model.ViewId;
 import sensornet.model.ViewSpan;
+import sensornet.replication.wire.Message;
 import sensornet.sim.ScenarioMessages.Held;
-import sensornet.wire.Message;
 
 /** Groups that meet while they move, and winners that die: attack F22. Default mode. */
 class ScenarioMergeTest {

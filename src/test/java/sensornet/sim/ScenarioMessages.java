@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import sensornet.model.Member;
-import sensornet.wire.Message;
+import sensornet.replication.wire.Message;
 
 /** What a named scenario does with single messages: hold them back, lose them, die at them; and remembers them all. */
 final class ScenarioMessages implements Hooks {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import sensornet.wire.Message;
+import sensornet.replication.wire.Message;
 
 /** W has the longer history, behind a path that drops large packets. A, B and C reach each other, so they must record (G11, attack F34). */
 class ScenarioNarrowPathTest {

@@ -5,9 +5,9 @@ import static sensornet.sim.Flow.flow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sensornet.group.Phase;
+import sensornet.replication.group.Phase;
+import sensornet.replication.wire.Message;
 import sensornet.sim.ScenarioMessages.Held;
-import sensornet.wire.Message;
 
 /** One peer of the network was started with other options than the rest, and leads a group of its own: attack F26. */
 class ScenarioOptionsTest {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sensornet.wire.Message;
+import sensornet.replication.wire.Message;
 
 /**
  * Networks in which not everybody reaches everybody, for as long as one likes. G11: while some peer reaches N others in

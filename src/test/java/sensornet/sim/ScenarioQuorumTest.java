@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import sensornet.FullTier;
 import sensornet.model.History;
-import sensornet.wire.Message;
+import sensornet.replication.wire.Message;
 
 /** Who may confirm rows when only a part of the group is there: attacks F3 and F4. Quorum 2 of 3. */
 @FullTier

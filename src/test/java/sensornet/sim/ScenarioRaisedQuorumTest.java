@@ -5,8 +5,8 @@ import static sensornet.sim.Flow.flow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sensornet.replication.wire.Message;
 import sensornet.sim.ScenarioMessages.Held;
-import sensornet.wire.Message;
 
 /** Tests that a change of {@code --quorum} leaves a group that records (G11, attack F33). */
 class ScenarioRaisedQuorumTest {

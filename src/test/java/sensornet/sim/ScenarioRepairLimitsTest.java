@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import sensornet.FullTier;
 
-/** Reproduces rare limitations of "Corruption repair" in docs/protocol.md, and checks that the invariants recognize them. */
+/** Reproduces rare limitations of "Corruption repair" in docs/internals/protocol.md, and checks that the invariants recognize them. */
 @FullTier
 class ScenarioRepairLimitsTest {
     private static final long KEPT_MS = 60_000;

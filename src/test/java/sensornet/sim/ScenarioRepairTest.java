@@ -8,8 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.model.Identity;
 import sensornet.model.ViewId;
+import sensornet.replication.wire.Message;
 import sensornet.sim.ScenarioMessages.Held;
-import sensornet.wire.Message;
 
 /** What is lost inside a stable view comes again, and "you are stale" is believed of nobody who cannot know: F13, F14. */
 class ScenarioRepairTest {

@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import sensornet.FullTier;
 
-/** What is older than {@code --keep-for} leaves all peers, and whoever was away finds its way back. See "Retention" in docs/protocol.md. */
+/** What is older than {@code --keep-for} leaves all peers, and whoever was away finds its way back. See "Retention" in docs/internals/protocol.md. */
 @FullTier
 class ScenarioRetentionTest {
     private static final long KEPT_MS = 5_000;

@@ -6,9 +6,9 @@ import static sensornet.sim.Flow.flow;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import sensornet.replication.wire.Message;
+import sensornet.replication.wire.Message.RefuseReason;
 import sensornet.sim.ScenarioMessages.Held;
-import sensornet.wire.Message;
-import sensornet.wire.Message.RefuseReason;
 
 /** The one way to a new view, and what a promise, a report and a tag are for: attacks F1, F2, F6, F11, F21. */
 class ScenarioRoundTest {

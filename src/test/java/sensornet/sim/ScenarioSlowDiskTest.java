@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import sensornet.wire.Message;
+import sensornet.replication.wire.Message;
 
 /** Tests that a host takes part with the default timeouts while each of its flushes takes up to 3 s (G11). */
 class ScenarioSlowDiskTest {

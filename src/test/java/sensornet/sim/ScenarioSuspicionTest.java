@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import sensornet.FullTier;
 import sensornet.model.ViewId;
-import sensornet.wire.Message;
+import sensornet.replication.wire.Message;
 
 /** Who is dead, who only looks it, and who looks alive but is not: attacks F18, F19, F20, F27. */
 @FullTier

@@ -3,8 +3,8 @@ package sensornet.sim;
 import static sensornet.sim.Flow.flow;
 
 import org.junit.jupiter.api.Test;
+import sensornet.replication.wire.Message;
 import sensornet.sim.ScenarioMessages.Held;
-import sensornet.wire.Message;
 
 /** What the mark of a view in the journal is for: attack F2. */
 class ScenarioViewMarkTest {

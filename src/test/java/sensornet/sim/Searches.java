@@ -2,9 +2,9 @@ package sensornet.sim;
 
 import java.util.ArrayList;
 import java.util.List;
-import sensornet.group.Phase;
-import sensornet.group.PhaseReason;
-import sensornet.group.ViewListener;
+import sensornet.replication.group.Phase;
+import sensornet.replication.group.PhaseReason;
+import sensornet.replication.group.ViewListener;
 
 /** Records each time that a peer has to search for a group, because it has lost its view or has failed to join. */
 final class Searches implements ViewListener {

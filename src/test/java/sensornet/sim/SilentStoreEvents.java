@@ -1,6 +1,6 @@
 package sensornet.sim;
 
-import sensornet.journal.StoreEvents;
+import sensornet.replication.journal.StoreEvents;
 
 /** Nobody is left to hear what the disk answers. */
 class SilentStoreEvents implements StoreEvents {

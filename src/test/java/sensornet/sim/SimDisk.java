@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.LongSupplier;
-import sensornet.journal.Recovered;
-import sensornet.journal.StoreEvents;
-import sensornet.journal.StoreOp;
-import sensornet.store.MemoryDisk;
+import sensornet.replication.journal.Recovered;
+import sensornet.replication.journal.StoreEvents;
+import sensornet.replication.journal.StoreOp;
+import sensornet.replication.store.MemoryDisk;
 
 /** A host's disk: outlives the processes that open a store on it. */
 interface SimDisk {
 
-    /** The store of one process, as {@link sensornet.store.Store}. */
+    /** The store of one process, as {@link sensornet.replication.store.Store}. */
     interface OpenStore {
         Recovered open() throws IOException;
 

@@ -8,18 +8,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import sensornet.group.Settings;
-import sensornet.journal.Recovered;
+import sensornet.model.Entries;
 import sensornet.model.GroupOptions;
 import sensornet.model.History;
 import sensornet.model.Identity;
 import sensornet.model.JournalRecord;
-import sensornet.model.Entries;
 import sensornet.model.Member;
 import sensornet.model.ViewId;
-import sensornet.journal.StoreEvents;
-import sensornet.journal.StoreOp;
-import sensornet.store.MemoryDisk;
+import sensornet.replication.group.Settings;
+import sensornet.replication.journal.Recovered;
+import sensornet.replication.journal.StoreEvents;
+import sensornet.replication.journal.StoreOp;
+import sensornet.replication.store.MemoryDisk;
 
 /** A computer with one disk that runs at most one peer at a time. */
 final class SimHost {

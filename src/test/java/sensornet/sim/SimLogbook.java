@@ -7,16 +7,16 @@ import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import sensornet.logbook.EventLog;
-import sensornet.logbook.EventText;
-import sensornet.logbook.LogbookEffects;
-import sensornet.logbook.LogbookEvent;
-import sensornet.logbook.LostEvents;
 import sensornet.model.View;
-import sensornet.protocol.GroupLogbook;
-import sensornet.protocol.PeerProtocol;
-import sensornet.store.MemoryDisk;
-import sensornet.store.logbook.LogbookFile;
+import sensornet.replication.GroupLogbook;
+import sensornet.replication.PeerProtocol;
+import sensornet.replication.logbook.EventLog;
+import sensornet.replication.logbook.EventText;
+import sensornet.replication.logbook.LogbookEffects;
+import sensornet.replication.logbook.LogbookEvent;
+import sensornet.replication.logbook.LostEvents;
+import sensornet.replication.store.MemoryDisk;
+import sensornet.replication.store.logbook.LogbookFile;
 
 /** The logbook of one simulated process: the product's classes over a disk in memory, with this in place of the thread. */
 final class SimLogbook implements LogbookEffects {

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import sensornet.group.PeerEvents.ProbeResult;
 import sensornet.model.Identity;
 import sensornet.model.Member;
-import sensornet.protocol.PeerProtocol;
-import sensornet.wire.Message;
+import sensornet.replication.PeerProtocol;
+import sensornet.replication.group.PeerEvents.ProbeResult;
+import sensornet.replication.wire.Message;
 
 /** All links and datagrams, and what is cut between whom. */
 final class SimNet {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.model.Standing;
 import sensornet.model.ViewId;
-import sensornet.wire.Message;
+import sensornet.replication.wire.Message;
 
 /** The fault layer itself: without this, a sweep that finds nothing proves nothing. */
 class SimNetTest {

@@ -4,17 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import sensornet.group.Effects;
-import sensornet.group.GroupView;
-import sensornet.journal.Recovered;
-import sensornet.journal.StoreEvents;
-import sensornet.journal.StoreOp;
 import sensornet.model.Base;
 import sensornet.model.Identity;
 import sensornet.model.Member;
 import sensornet.model.View;
-import sensornet.protocol.PeerProtocol;
-import sensornet.wire.Message;
+import sensornet.replication.PeerProtocol;
+import sensornet.replication.group.Effects;
+import sensornet.replication.group.GroupView;
+import sensornet.replication.journal.Recovered;
+import sensornet.replication.journal.StoreEvents;
+import sensornet.replication.journal.StoreOp;
+import sensornet.replication.wire.Message;
 
 /** One process: a protocol, a store, sensors, and the effects that connect them to the simulated world. */
 final class SimPeer implements Effects {

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import sensornet.journal.StoreEvents;
-import sensornet.journal.StoreOp;
 import sensornet.model.View;
+import sensornet.replication.journal.StoreEvents;
+import sensornet.replication.journal.StoreOp;
 
 /**
  * The store thread of one process: takes operations in batches after a while, as slow as the disk is drawn to be, and

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import sensornet.store.MemoryDisk;
+import sensornet.replication.store.MemoryDisk;
 
 /** One run of one seed, or the stage for a named scenario. */
 final class Simulation {

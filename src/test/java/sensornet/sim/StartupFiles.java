@@ -5,10 +5,10 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import sensornet.store.log.Journal;
-import sensornet.store.log.JournalLine;
-import sensornet.store.log.KeptFiles;
-import sensornet.store.log.PromiseFile;
+import sensornet.replication.store.journal.Journal;
+import sensornet.replication.store.journal.JournalLine;
+import sensornet.replication.store.journal.KeptFiles;
+import sensornet.replication.store.journal.PromiseFile;
 
 /** The files that a startup finds, and the facts about them on which the rules of "Corruption repair" in protocol.md depend. */
 final class StartupFiles {

@@ -2,9 +2,9 @@ package sensornet.sim;
 
 import java.util.ArrayList;
 import java.util.List;
-import sensornet.journal.StoreOp;
 import sensornet.model.Member;
-import sensornet.wire.Message;
+import sensornet.replication.journal.StoreOp;
+import sensornet.replication.wire.Message;
 
 /** Aims faults at the rare windows: right before, at or after a message or a write of a drawn kind. */
 final class Steering implements Hooks {

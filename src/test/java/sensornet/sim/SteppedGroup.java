@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import sensornet.journal.StoreOp;
 import sensornet.model.Member;
-import sensornet.wire.Message;
+import sensornet.replication.journal.StoreOp;
+import sensornet.replication.wire.Message;
 
 /**
  * The simulation as the guided search drives it: one event at a time, with no fault or reading unless the caller asks for it. Any method

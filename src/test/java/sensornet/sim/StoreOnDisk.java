@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import sensornet.journal.Recovered;
-import sensornet.journal.StoreEvents;
-import sensornet.journal.StoreOp;
-import sensornet.store.MemoryDisk;
-import sensornet.store.Store;
-import sensornet.store.Stores;
+import sensornet.replication.journal.Recovered;
+import sensornet.replication.journal.StoreEvents;
+import sensornet.replication.journal.StoreOp;
+import sensornet.replication.store.MemoryDisk;
+import sensornet.replication.store.Store;
+import sensornet.replication.store.Stores;
 
 /** The real store over a disk in memory. */
 final class StoreOnDisk implements SimDisk {

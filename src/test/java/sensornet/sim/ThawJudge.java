@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import sensornet.alarm.Notice;
-import sensornet.notify.delivery.ChannelSpec;
+import sensornet.monitor.alarm.notice.Notice;
+import sensornet.monitor.notify.delivery.ChannelSpec;
 import sensornet.sim.LabWorld.Fact;
 import sensornet.sim.LabWorld.Moment;
 

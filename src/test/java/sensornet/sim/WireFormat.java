@@ -1,6 +1,6 @@
 package sensornet.sim;
 
-import sensornet.wire.Message;
+import sensornet.replication.wire.Message;
 
 /** Every simulated message goes through this: the real codec. */
 interface WireFormat {

@@ -3,8 +3,8 @@ package sensornet.sim;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.random.RandomGenerator;
-import sensornet.store.DiskFile;
-import sensornet.store.MemoryDisk;
+import sensornet.replication.store.MemoryDisk;
+import sensornet.replication.store.disk.DiskFile;
 
 /**
  * A disk whose operating system has written back other files than the journal before each power failure: all names and small files, and in

@@ -1,14 +1,14 @@
 package sensornet.bridge.kafka;
 
 import java.io.IOException;
-import sensornet.bridge.Attempts;
-import sensornet.bridge.BridgeOptions;
-import sensornet.bridge.GroupReader;
-import sensornet.bridge.LastWords;
-import sensornet.bridge.ProgressLine;
-import sensornet.bridge.TakenOver;
-import sensornet.bridge.TargetFailure;
-import sensornet.cli.UsageException;
+import sensornet.bridge.common.Attempts;
+import sensornet.bridge.common.BridgeOptions;
+import sensornet.bridge.common.GroupReader;
+import sensornet.bridge.common.LastWords;
+import sensornet.bridge.common.ProgressLine;
+import sensornet.bridge.common.TakenOver;
+import sensornet.bridge.common.TargetFailure;
+import sensornet.cli.common.UsageException;
 import sensornet.client.ReadingProgress;
 
 /**

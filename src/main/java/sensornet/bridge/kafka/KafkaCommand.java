@@ -1,6 +1,6 @@
 package sensornet.bridge.kafka;
 
-import static sensornet.bridge.BridgeOptions.option;
+import static sensornet.bridge.common.BridgeOptions.option;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -14,13 +14,13 @@ import java.util.Properties;
 import java.util.TreeMap;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.bridge.BridgeMetrics;
-import sensornet.bridge.BridgeOptions;
-import sensornet.bridge.GroupReader;
-import sensornet.bridge.ProgressLine;
-import sensornet.cli.PeerOptions;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
+import sensornet.bridge.common.BridgeMetrics;
+import sensornet.bridge.common.BridgeOptions;
+import sensornet.bridge.common.GroupReader;
+import sensornet.bridge.common.ProgressLine;
+import sensornet.cli.common.PeerOptions;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 import sensornet.client.ReadingProgress;
 
 /** {@code bridge kafka}: sends every reading to a Kafka topic. See {@link KafkaBridge}. */

@@ -2,12 +2,12 @@ package sensornet.bridge.kafka;
 
 import java.nio.charset.StandardCharsets;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import sensornet.bridge.ProgressLine;
-import sensornet.bridge.TargetFailure;
+import sensornet.bridge.common.ProgressLine;
+import sensornet.bridge.common.TargetFailure;
 import sensornet.client.ReadingFeed;
 import sensornet.client.ReadingProgress;
-import sensornet.export.RowFormat;
 import sensornet.feed.CommittedReading;
+import sensornet.feed.format.RowFormat;
 
 /**
  * Turns readings into records, with the sensor as their key: so Kafka keeps the readings of a sensor in their order. A

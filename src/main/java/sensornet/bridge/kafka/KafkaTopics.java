@@ -21,8 +21,8 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import sensornet.bridge.Pause;
-import sensornet.bridge.TargetFailure;
+import sensornet.bridge.common.Pause;
+import sensornet.bridge.common.TargetFailure;
 
 /** Checks what a bridge needs before it takes over, so that one that cannot send does not stop one that can. */
 final class KafkaTopics implements Closeable {

@@ -16,8 +16,8 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
-import sensornet.bridge.TakenOver;
-import sensornet.bridge.TargetFailure;
+import sensornet.bridge.common.TakenOver;
+import sensornet.bridge.common.TargetFailure;
 
 /** Says in one line why Kafka does not do what it should. */
 final class KafkaTrouble {

@@ -1,7 +1,7 @@
 package sensornet.bridge.kafka;
 
 import org.apache.kafka.clients.producer.ProducerRecord;
-import sensornet.bridge.TargetFailure;
+import sensornet.bridge.common.TargetFailure;
 
 /** Where records for Kafka go, many in one transaction. */
 interface RecordLog {

@@ -2,9 +2,9 @@ package sensornet.bridge.mqtt;
 
 import java.util.List;
 import java.util.Locale;
-import sensornet.internal.quantity.ColumnMeaning;
-import sensornet.internal.quantity.UnitOfMeasure;
-import sensornet.internal.quantity.ValueKind;
+import sensornet.domain.quantity.ColumnMeaning;
+import sensornet.domain.quantity.UnitOfMeasure;
+import sensornet.domain.quantity.ValueKind;
 
 /**
  * A quantity in the words of Home Assistant.

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import sensornet.base.BoundedMap;
 import sensornet.base.Checksum;
-import sensornet.catalog.Catalog;
-import sensornet.json.JsonWriter;
+import sensornet.base.json.JsonWriter;
+import sensornet.monitor.catalog.Catalog;
 
 /**
  * Makes the messages for Home Assistant's MQTT integration: discovery and values. Home Assistant takes any message on an entity's

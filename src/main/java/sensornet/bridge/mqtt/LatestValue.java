@@ -1,8 +1,8 @@
 package sensornet.bridge.mqtt;
 
+import sensornet.domain.series.UsualInterval;
 import sensornet.feed.Arrival;
 import sensornet.feed.SensorClock;
-import sensornet.internal.series.UsualInterval;
 
 /**
  * The current value of one quantity of a sensor. Like the peers, it uses {@link SensorClock} to decide which reading is current. Times are

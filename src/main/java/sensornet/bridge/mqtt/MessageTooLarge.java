@@ -1,6 +1,6 @@
 package sensornet.bridge.mqtt;
 
-import sensornet.bridge.TargetFailure;
+import sensornet.bridge.common.TargetFailure;
 
 /** Thrown if the broker rejects a message for its size. A retry would only duplicate the readings before that message. */
 final class MessageTooLarge extends TargetFailure {

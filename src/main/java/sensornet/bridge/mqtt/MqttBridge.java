@@ -7,15 +7,14 @@ import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import sensornet.bridge.Attempts;
-import sensornet.bridge.BridgeStatus;
-import sensornet.bridge.GroupReader;
-import sensornet.bridge.LastWords;
-import sensornet.bridge.Pause;
-import sensornet.bridge.ProgressLine;
-import sensornet.bridge.Standby;
-import sensornet.bridge.TargetFailure;
-import sensornet.cli.UsageException;
+import sensornet.bridge.common.Attempts;
+import sensornet.bridge.common.BridgeStatus;
+import sensornet.bridge.common.GroupReader;
+import sensornet.bridge.common.LastWords;
+import sensornet.bridge.common.Pause;
+import sensornet.bridge.common.ProgressLine;
+import sensornet.bridge.common.TargetFailure;
+import sensornet.cli.common.UsageException;
 import sensornet.client.ReadingProgress;
 
 /**

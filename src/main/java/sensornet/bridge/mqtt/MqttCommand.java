@@ -1,7 +1,7 @@
 package sensornet.bridge.mqtt;
 
-import static sensornet.bridge.BridgeOptions.flag;
-import static sensornet.bridge.BridgeOptions.option;
+import static sensornet.bridge.common.BridgeOptions.flag;
+import static sensornet.bridge.common.BridgeOptions.option;
 
 import com.hivemq.client.mqtt.MqttClientSslConfig;
 import com.hivemq.client.mqtt.MqttClientSslConfigBuilder;
@@ -21,14 +21,14 @@ import javax.net.ssl.TrustManagerFactory;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.bridge.BridgeMetrics;
-import sensornet.bridge.BridgeOptions;
-import sensornet.bridge.GroupReader;
-import sensornet.bridge.ProgressLine;
-import sensornet.cli.PeerOptions;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
-import sensornet.net.Interfaces;
+import sensornet.bridge.common.BridgeMetrics;
+import sensornet.bridge.common.BridgeOptions;
+import sensornet.bridge.common.GroupReader;
+import sensornet.bridge.common.ProgressLine;
+import sensornet.cli.common.PeerOptions;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
+import sensornet.replication.net.Interfaces;
 import sensornet.tls.SecretFiles;
 
 /** {@code bridge mqtt}: publishes every reading on an MQTT 5 broker. See {@link MqttBridge}. */

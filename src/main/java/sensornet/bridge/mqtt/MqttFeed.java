@@ -2,11 +2,11 @@ package sensornet.bridge.mqtt;
 
 import java.io.IOException;
 import sensornet.base.text.DurationText;
-import sensornet.bridge.GroupReader;
-import sensornet.bridge.ProgressLine;
-import sensornet.cli.UsageException;
+import sensornet.bridge.common.GroupReader;
+import sensornet.bridge.common.ProgressLine;
+import sensornet.cli.common.UsageException;
 import sensornet.client.ReadingProgress;
-import sensornet.journal.Positions;
+import sensornet.replication.journal.Positions;
 
 /**
  * Reads the group's log at two positions, so that states never wait for a backlog. The head stays at the end of the log and updates the

@@ -3,13 +3,13 @@ package sensornet.bridge.mqtt;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import sensornet.bridge.ProgressLine;
-import sensornet.bridge.TargetFailure;
+import sensornet.bridge.common.ProgressLine;
+import sensornet.bridge.common.TargetFailure;
 import sensornet.client.ReadingFeed;
 import sensornet.client.ReadingProgress;
-import sensornet.export.RowFormat;
 import sensornet.feed.CommittedReading;
-import sensornet.internal.revision.Revision;
+import sensornet.feed.Revision;
+import sensornet.feed.format.RowFormat;
 
 /**
  * Turns readings into publications. When no more are there at the moment, and once the broker has acknowledged all before, it

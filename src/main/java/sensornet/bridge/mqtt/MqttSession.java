@@ -19,7 +19,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import sensornet.bridge.TargetFailure;
+import sensornet.bridge.common.TargetFailure;
 
 /**
  * One connection to a broker. It is never mended: when it ends, its owner starts again from what the broker has acknowledged.

@@ -1,7 +1,5 @@
 package sensornet.bridge.mqtt;
 
-import sensornet.bridge.Standby;
-
 /**
  * A bridge's intervals and timeouts. All bridges of a group must use the same values; only tests change them.
  *

@@ -19,7 +19,7 @@ import java.security.cert.CertificateNotYetValidException;
 import java.util.Locale;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
-import sensornet.bridge.TargetFailure;
+import sensornet.bridge.common.TargetFailure;
 
 /** Says in one line why a broker does not do what it should. */
 final class MqttTrouble {

@@ -1,7 +1,7 @@
 package sensornet.bridge.mqtt;
 
 import java.io.PrintStream;
-import sensornet.bridge.TargetFailure;
+import sensornet.bridge.common.TargetFailure;
 
 /** Prints publications instead of sending them, one a line: the topic, {@code retained} if it is, and the payload. */
 record PrintedPublications(PrintStream out) implements Publisher {

@@ -1,6 +1,6 @@
 package sensornet.bridge.mqtt;
 
-import sensornet.bridge.TargetFailure;
+import sensornet.bridge.common.TargetFailure;
 
 /** Where publications go, in their order. */
 public interface Publisher {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import sensornet.base.BoundedMap;
-import sensornet.bridge.Pause;
+import sensornet.bridge.common.Pause;
 import sensornet.client.ReadingProgress;
 
 /** Collects the sensor states that earlier bridges left on the broker. The states arrive on the MQTT client's thread. */

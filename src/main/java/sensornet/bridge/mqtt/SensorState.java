@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import sensornet.export.RowFormat;
+import sensornet.base.json.JsonReader;
 import sensornet.feed.CommittedReading;
 import sensornet.feed.CommittedReading.Value;
-import sensornet.internal.revision.Revision;
-import sensornet.json.JsonReader;
+import sensornet.feed.Revision;
+import sensornet.feed.format.RowFormat;
 
 /**
  * The newest value of each of a sensor's quantities, as published on its state topic. The message's MQTT user properties hold the times of

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import sensornet.base.BoundedMap;
-import sensornet.bridge.TargetFailure;
+import sensornet.bridge.common.TargetFailure;
 import sensornet.feed.CommittedReading;
-import sensornet.internal.revision.Revision;
+import sensornet.feed.Revision;
 
 /**
  * Keeps every sensor's state and publishes the changes. Subscribers treat a state as current, so it is held back while the bridge works

@@ -1,7 +1,7 @@
 package sensornet.bridge.mqtt;
 
 import java.util.Arrays;
-import sensornet.internal.series.UsualInterval;
+import sensornet.domain.series.UsualInterval;
 
 /**
  * Estimates how long a value stays valid: about four of its sensor's usual intervals, rounded up to a coarse step such as five minutes or

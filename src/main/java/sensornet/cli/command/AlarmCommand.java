@@ -17,18 +17,18 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.alarm.RuleException;
-import sensornet.alarm.RuleParser;
-import sensornet.alarm.Spans;
+import sensornet.base.json.JsonWriter;
 import sensornet.base.text.MomentText;
-import sensornet.cli.PathText;
-import sensornet.cli.PeerOptions;
-import sensornet.cli.Subcommand;
-import sensornet.cli.Table;
-import sensornet.cli.UsageException;
-import sensornet.internal.rules.RuleSuggestion;
-import sensornet.json.JsonWriter;
-import sensornet.notify.delivery.SendProblem;
+import sensornet.cli.common.PathText;
+import sensornet.cli.common.PeerOptions;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.Table;
+import sensornet.cli.common.UsageException;
+import sensornet.monitor.alarm.rule.RuleException;
+import sensornet.monitor.alarm.rule.RuleParser;
+import sensornet.monitor.alarm.rule.RuleSuggestion;
+import sensornet.monitor.alarm.rule.Spans;
+import sensornet.monitor.notify.delivery.SendProblem;
 
 /** The {@code alarm} command, which manages the group's rules and shows, acknowledges and snoozes its alarms. */
 public final class AlarmCommand implements Subcommand {

@@ -14,10 +14,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.base.text.DurationText;
-import sensornet.cli.Table;
-import sensornet.internal.quantity.ColumnMeaning;
-import sensornet.internal.quantity.TemperatureScale;
-import sensornet.internal.rules.RuleSuggestion;
+import sensornet.cli.common.Table;
+import sensornet.domain.quantity.ColumnMeaning;
+import sensornet.domain.quantity.TemperatureScale;
+import sensornet.monitor.alarm.rule.RuleSuggestion;
 
 /** Formats a peer's alarm responses as text, in this host's time zone. A malformed response may cause a RuntimeException. */
 final class AlarmTables {

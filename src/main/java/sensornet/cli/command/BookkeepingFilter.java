@@ -6,11 +6,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import sensornet.alarm.Notice;
-import sensornet.imports.undo.CounterRange;
-import sensornet.imports.undo.OldImports;
-import sensornet.internal.health.HostReports;
-import sensornet.logbook.Edit;
+import sensornet.domain.health.HostReports;
+import sensornet.monitor.alarm.notice.Notice;
+import sensornet.replication.logbook.Edit;
+import sensornet.sensor.imports.undo.CounterRange;
+import sensornet.sensor.imports.undo.OldImports;
 
 /** Hides logbook events that give a user no new information, such as the internal state of alarms and their delivery. */
 final class BookkeepingFilter implements LogbookText.Filter {

@@ -6,14 +6,14 @@ import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.PathText;
-import sensornet.cli.PeerOptions;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
-import sensornet.json.JsonWriter;
+import sensornet.base.json.JsonWriter;
+import sensornet.cli.common.PathText;
+import sensornet.cli.common.PeerOptions;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 
 /** The {@code calibrate} command, which sets or shows a probe's offset, certificate and next calibration date. */
-final class CalibrateCommand implements Subcommand {
+public final class CalibrateCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("calibrate"));

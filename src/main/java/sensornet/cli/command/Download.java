@@ -21,15 +21,15 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.base.Threads;
 import sensornet.base.host.Terminal;
-import sensornet.cli.AnyPeer;
-import sensornet.cli.PathText;
-import sensornet.cli.PeerOptions;
-import sensornet.cli.RelativeTime;
-import sensornet.cli.Table;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.AnyPeer;
+import sensornet.cli.common.PathText;
+import sensornet.cli.common.PeerOptions;
+import sensornet.cli.common.RelativeTime;
+import sensornet.cli.common.Table;
+import sensornet.cli.common.UsageException;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
-import sensornet.export.table.RequestOptions;
+import sensornet.monitor.export.RequestOptions;
 import sensornet.sensor.source.Texts;
 
 /** Sends the options of {@code export} or {@code report} to a peer as a query, and writes the response to a file or stdout. */

@@ -5,15 +5,15 @@ import java.io.PrintStream;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.Subcommand;
-import sensornet.cli.Table;
-import sensornet.cli.UsageException;
+import sensornet.base.json.JsonWriter;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.Table;
+import sensornet.cli.common.UsageException;
 import sensornet.client.Answer;
-import sensornet.json.JsonWriter;
-import sensornet.summary.DrillSchedule;
+import sensornet.monitor.summary.DrillSchedule;
 
 /** The {@code drill} command, which schedules regular test messages to confirm that each recipient hears their phone. */
-final class DrillCommand implements Subcommand {
+public final class DrillCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("drill");

@@ -6,11 +6,11 @@ import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
-import sensornet.export.table.ExportRequest;
-import sensornet.export.table.RequestRefused;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 import sensornet.http.ExportRoutes;
+import sensornet.monitor.export.ExportRequest;
+import sensornet.monitor.export.RequestRefused;
 
 /** The {@code export} command, which writes the readings as one table for a spreadsheet. */
 public final class ExportCommand implements Subcommand {

@@ -3,7 +3,7 @@ package sensornet.cli.command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.UsageException;
 
 /** The output formats and colours of subcommands. */
 final class Format {

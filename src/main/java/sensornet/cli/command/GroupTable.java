@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import sensornet.catalog.SensorProbes;
-import sensornet.cli.Table;
+import sensornet.cli.common.Table;
 import sensornet.client.HttpText;
 import sensornet.client.PeerStatus;
 import sensornet.client.SensorStatus;
-import sensornet.findings.ClockFindings;
-import sensornet.internal.quantity.ColumnMeaning;
-import sensornet.internal.quantity.TemperatureScale;
+import sensornet.domain.quantity.ColumnMeaning;
+import sensornet.domain.quantity.TemperatureScale;
+import sensornet.monitor.catalog.SensorProbes;
+import sensornet.monitor.findings.ClockFindings;
 
 /** Shows the {@code /status} answers of some peers of one group as text. */
 final class GroupTable {

@@ -5,10 +5,10 @@ import java.io.PrintStream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.PeerOptions;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
-import sensornet.json.JsonWriter;
+import sensornet.base.json.JsonWriter;
+import sensornet.cli.common.PeerOptions;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 
 /** The {@code hide} command, which hides sensors and optionally stops recording them. */
 public final class HideCommand implements Subcommand {

@@ -16,21 +16,21 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.base.json.JsonReader;
+import sensornet.base.json.JsonWriter;
 import sensornet.base.text.DurationText;
 import sensornet.base.text.MomentText;
-import sensornet.cli.ChangeOptions;
-import sensornet.cli.ChangeTarget;
-import sensornet.cli.PeerOptions;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
-import sensornet.imports.cell.DateOrder;
-import sensornet.imports.plan.ImportOptions;
-import sensornet.imports.send.ImportDesk;
-import sensornet.imports.send.Transfer;
-import sensornet.imports.undo.ImportUndo;
-import sensornet.internal.quantity.TemperatureScale;
-import sensornet.json.JsonReader;
-import sensornet.json.JsonWriter;
+import sensornet.cli.common.ChangeOptions;
+import sensornet.cli.common.ChangeTarget;
+import sensornet.cli.common.PeerOptions;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
+import sensornet.domain.quantity.TemperatureScale;
+import sensornet.sensor.imports.cell.DateOrder;
+import sensornet.sensor.imports.plan.ImportOptions;
+import sensornet.sensor.imports.send.ImportDesk;
+import sensornet.sensor.imports.send.Transfer;
+import sensornet.sensor.imports.undo.ImportUndo;
 
 /** The {@code import} command. It parses the options and connects to a peer; {@link ImportRun} does the import. */
 public final class ImportCommand implements Subcommand {

@@ -6,12 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.AnyPeer;
-import sensornet.cli.Table;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.AnyPeer;
+import sensornet.cli.common.Table;
+import sensornet.cli.common.UsageException;
 import sensornet.client.PeerClient;
-import sensornet.imports.undo.ImportListing;
-import sensornet.imports.undo.ImportUndo;
+import sensornet.sensor.imports.undo.ImportListing;
+import sensornet.sensor.imports.undo.ImportUndo;
 
 /** Fetches and formats the table of past imports for {@code peer import --list}. */
 final class ImportList {

@@ -3,12 +3,12 @@ package sensornet.cli.command;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import sensornet.base.json.JsonReader;
 import sensornet.base.text.NearestWord;
 import sensornet.base.text.UserText;
-import sensornet.cli.UsageException;
-import sensornet.imports.plan.ImportOptions;
-import sensornet.imports.send.ImportDesk;
-import sensornet.json.JsonReader;
+import sensornet.cli.common.UsageException;
+import sensornet.sensor.imports.plan.ImportOptions;
+import sensornet.sensor.imports.send.ImportDesk;
 import sensornet.sensor.source.SensorIds;
 
 /**

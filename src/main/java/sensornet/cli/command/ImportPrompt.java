@@ -6,11 +6,11 @@ import java.io.PrintStream;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import sensornet.cli.Table;
-import sensornet.cli.UsageException;
-import sensornet.imports.plan.ImportOptions;
-import sensornet.imports.plan.OpenQuestion;
-import sensornet.imports.plan.OpenQuestions;
+import sensornet.cli.common.Table;
+import sensornet.cli.common.UsageException;
+import sensornet.sensor.imports.plan.ImportOptions;
+import sensornet.sensor.imports.plan.OpenQuestion;
+import sensornet.sensor.imports.plan.OpenQuestions;
 
 /** Asks the user about an ambiguity in an import file, such as its time zone, and turns the answer into an option. */
 final class ImportPrompt {

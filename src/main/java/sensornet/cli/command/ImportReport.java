@@ -2,10 +2,10 @@ package sensornet.cli.command;
 
 import java.time.Instant;
 import java.util.Map;
-import sensornet.cli.Table;
-import sensornet.imports.plan.TablePlan;
-import sensornet.imports.send.SensorTally;
-import sensornet.imports.send.Transfer;
+import sensornet.cli.common.Table;
+import sensornet.sensor.imports.plan.TablePlan;
+import sensornet.sensor.imports.send.SensorTally;
+import sensornet.sensor.imports.send.Transfer;
 
 /** Formats an import's plan as text. */
 final class ImportReport {

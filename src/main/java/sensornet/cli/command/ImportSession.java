@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
-import sensornet.imports.send.ImportDesk;
-import sensornet.imports.send.Transfer;
-import sensornet.imports.undo.ImportUndo;
-import sensornet.json.JsonReader;
+import sensornet.base.json.JsonReader;
+import sensornet.sensor.imports.send.ImportDesk;
+import sensornet.sensor.imports.send.Transfer;
+import sensornet.sensor.imports.undo.ImportUndo;
 
 /** Sends one import's requests, prefixing each with the import's id once the peer has assigned it. See {@link ImportUndo}. */
 final class ImportSession implements Transfer.Desk {

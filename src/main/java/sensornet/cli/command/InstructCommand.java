@@ -5,14 +5,14 @@ import java.io.PrintStream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.catalog.CatalogDesk;
-import sensornet.cli.PeerOptions;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
-import sensornet.json.JsonWriter;
+import sensornet.base.json.JsonWriter;
+import sensornet.cli.common.PeerOptions;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
+import sensornet.monitor.catalog.CatalogDesk;
 
 /** The {@code instruct} command, which sets the "What to do" text that is appended to a sensor's alarms. */
-final class InstructCommand implements Subcommand {
+public final class InstructCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         CommandSpec spec = DashArguments.allowedIn(CommandSpec.create().name("instruct"));

@@ -10,9 +10,9 @@ import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.PathText;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.PathText;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 import sensornet.tls.GroupKey;
 
 /** The {@code key} command, which generates a group key and writes it to a new file. */

@@ -7,19 +7,19 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.ChangeOptions;
-import sensornet.cli.ChangeTarget;
-import sensornet.cli.PathText;
-import sensornet.cli.PeerOptions;
-import sensornet.cli.Subcommand;
-import sensornet.cli.Table;
-import sensornet.cli.UsageException;
+import sensornet.base.json.JsonWriter;
+import sensornet.cli.common.ChangeOptions;
+import sensornet.cli.common.ChangeTarget;
+import sensornet.cli.common.PathText;
+import sensornet.cli.common.PeerOptions;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.Table;
+import sensornet.cli.common.UsageException;
 import sensornet.cli.setup.QrPicture;
 import sensornet.client.Answer;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
-import sensornet.json.JsonWriter;
-import sensornet.notify.PersonText;
+import sensornet.monitor.notify.PersonText;
 
 /** The {@code link} command, which prints the dashboard's URL with its token, as text and as a QR code, and manages named links. */
 public final class LinkCommand implements Subcommand {

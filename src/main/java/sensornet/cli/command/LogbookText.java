@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
-import sensornet.json.JsonReader;
-import sensornet.logbook.Edit;
+import sensornet.base.json.JsonReader;
+import sensornet.replication.logbook.Edit;
 
 /** Formats a logbook event of any kind as one terminal line: time, author, kind and description. */
 final class LogbookText {

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import sensornet.base.text.UserText;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.UsageException;
 import sensornet.client.SensorStatus;
-import sensornet.payload.Ids;
+import sensornet.model.payload.Ids;
 import sensornet.sensor.source.Texts;
 
 /** Resolves the names given to {@code tail --sensor} to ids, since rows contain ids but no names. */

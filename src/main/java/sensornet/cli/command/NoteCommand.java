@@ -7,12 +7,12 @@ import java.time.ZoneId;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
+import sensornet.base.json.JsonWriter;
 import sensornet.base.text.MomentText;
-import sensornet.cli.PeerOptions;
-import sensornet.cli.RelativeTime;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
-import sensornet.json.JsonWriter;
+import sensornet.cli.common.PeerOptions;
+import sensornet.cli.common.RelativeTime;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 
 /** The {@code note} command, which annotates a moment or period in a sensor's history. */
 public final class NoteCommand implements Subcommand {

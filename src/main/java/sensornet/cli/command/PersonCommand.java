@@ -7,18 +7,18 @@ import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.PathText;
-import sensornet.cli.Subcommand;
-import sensornet.cli.Table;
-import sensornet.cli.UsageException;
+import sensornet.base.json.JsonWriter;
+import sensornet.cli.common.PathText;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.Table;
+import sensornet.cli.common.UsageException;
 import sensornet.cli.setup.QrPicture;
 import sensornet.client.Answer;
-import sensornet.json.JsonWriter;
-import sensornet.notify.PersonText;
-import sensornet.notify.channel.NtfyTopic;
+import sensornet.monitor.notify.PersonText;
+import sensornet.monitor.notify.channel.NtfyTopic;
 
 /** The {@code person} command, which manages the people who get alarms on their phones. */
-final class PersonCommand implements Subcommand {
+public final class PersonCommand implements Subcommand {
     private static final String AFTER = "--after";
     private static final String BASE = "--base";
     private static final String NEW_CODE = "--new-code";

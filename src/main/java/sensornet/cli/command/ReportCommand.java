@@ -6,12 +6,12 @@ import java.time.YearMonth;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
-import sensornet.export.table.RequestRefused;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 import sensornet.http.ExportRoutes;
-import sensornet.report.ReportRequest;
-import sensornet.report.SensorReport;
+import sensornet.monitor.export.RequestRefused;
+import sensornet.monitor.report.ReportRequest;
+import sensornet.monitor.report.SensorReport;
 
 /** The {@code report} command, which writes each sensor's daily values, excursions and gaps as printable HTML or as CSV. */
 public final class ReportCommand implements Subcommand {

@@ -5,10 +5,10 @@ import java.io.PrintStream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.PeerOptions;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
-import sensornet.json.JsonWriter;
+import sensornet.base.json.JsonWriter;
+import sensornet.cli.common.PeerOptions;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 
 /** The {@code retire} command, which stops the group from reporting a host as missing, or from monitoring a sensor. */
 public final class RetireCommand implements Subcommand {

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.ChangeOptions;
-import sensornet.cli.Opt;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.ChangeOptions;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 import sensornet.cli.setup.AddedProbes;
 import sensornet.sensor.device.HostSensors;
 

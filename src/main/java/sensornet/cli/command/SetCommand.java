@@ -7,14 +7,14 @@ import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.PeerOptions;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
-import sensornet.internal.choice.GroupSetting;
-import sensornet.json.JsonWriter;
+import sensornet.base.json.JsonWriter;
+import sensornet.cli.common.PeerOptions;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
+import sensornet.domain.choice.GroupSetting;
 
 /** The {@code set} command, which changes a {@link GroupSetting}, such as the unit or the title. */
-final class SetCommand implements Subcommand {
+public final class SetCommand implements Subcommand {
     @Override
     public CommandSpec spec() {
         String keys = GroupSetting.listed(GroupSetting::key, " or ");

@@ -15,19 +15,19 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.base.host.Terminal;
 import sensornet.base.text.DurationText;
-import sensornet.cli.PeerOptions;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.PeerOptions;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 import sensornet.client.AlarmStatus;
 import sensornet.client.Answer;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
 import sensornet.client.PeerStatus;
 import sensornet.client.SensorStatus;
-import sensornet.findings.MemberFindings;
-import sensornet.internal.health.Finding;
-import sensornet.internal.health.FindingList;
-import sensornet.internal.quantity.TemperatureScale;
+import sensornet.domain.health.Finding;
+import sensornet.domain.health.FindingList;
+import sensornet.domain.quantity.TemperatureScale;
+import sensornet.monitor.findings.MemberFindings;
 
 /** {@code status}: the leader, the alarms, the peers and their progress, and the last values of the sensors. */
 public final class StatusCommand implements Subcommand {

@@ -14,17 +14,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.PathText;
-import sensornet.cli.PeerOptions;
-import sensornet.cli.Subcommand;
-import sensornet.cli.Table;
-import sensornet.cli.UsageException;
-import sensornet.json.JsonWriter;
-import sensornet.summary.SummaryList;
-import sensornet.summary.SummarySchedule;
+import sensornet.base.json.JsonWriter;
+import sensornet.cli.common.PathText;
+import sensornet.cli.common.PeerOptions;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.Table;
+import sensornet.cli.common.UsageException;
+import sensornet.monitor.summary.SummaryList;
+import sensornet.monitor.summary.SummarySchedule;
 
 /** The {@code summary} command, which schedules regular summary messages and records a person's daily check. */
-final class SummaryCommand implements Subcommand {
+public final class SummaryCommand implements Subcommand {
     /** The response timeout. It is long because the peer reads a day of history to write a summary. */
     private static final int TIMEOUT_MS = 300_000;
 

@@ -19,18 +19,18 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.base.Threads;
 import sensornet.base.text.UserText;
-import sensornet.cli.PathText;
-import sensornet.cli.PeerOptions;
-import sensornet.cli.RelativeTime;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.PathText;
+import sensornet.cli.common.PeerOptions;
+import sensornet.cli.common.RelativeTime;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
 import sensornet.client.ReadingFeed;
 import sensornet.client.ReadingProgress;
 import sensornet.client.SensorStatus;
-import sensornet.export.RowFilter;
-import sensornet.export.RowFormat;
+import sensornet.feed.format.RowFilter;
+import sensornet.feed.format.RowFormat;
 
 /**
  * {@code tail}: prints the delivered readings in their order, each once, from any peer of the group. If that peer goes away, it

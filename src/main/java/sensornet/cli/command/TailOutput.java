@@ -10,11 +10,11 @@ import java.util.function.Supplier;
 import sensornet.base.host.SystemFailure;
 import sensornet.client.ReadingFeed;
 import sensornet.client.ReadingProgress;
-import sensornet.export.RowFilter;
-import sensornet.export.RowFormat;
-import sensornet.export.RowOutput;
-import sensornet.export.RowOutput.Provenance;
 import sensornet.feed.CommittedReading;
+import sensornet.feed.format.RowFilter;
+import sensornet.feed.format.RowFormat;
+import sensornet.feed.format.RowOutput;
+import sensornet.feed.format.RowOutput.Provenance;
 
 /**
  * Prints readings, and then saves how far it has come. So no reading is lost, but one may be printed twice if the process

@@ -14,15 +14,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
-import sensornet.cli.PathText;
-import sensornet.cli.PeerDirectories;
-import sensornet.cli.Subcommand;
-import sensornet.cli.Table;
-import sensornet.cli.UsageException;
-import sensornet.json.JsonWriter;
-import sensornet.verify.Verify;
-import sensornet.verify.Verify.Found;
-import sensornet.verify.Verify.Verdict;
+import sensornet.base.json.JsonWriter;
+import sensornet.cli.common.PathText;
+import sensornet.cli.common.PeerDirectories;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.Table;
+import sensornet.cli.common.UsageException;
+import sensornet.replication.verify.Verify;
+import sensornet.replication.verify.Verify.Found;
+import sensornet.replication.verify.Verify.Verdict;
 
 /** {@code verify DIR...}: compares the records in data directories, and shows their hash. */
 public final class VerifyCommand implements Subcommand {

@@ -10,7 +10,7 @@ import sensornet.PeerConfig;
 import sensornet.client.PeerClient;
 import sensornet.client.PeerFinder;
 import sensornet.model.Member;
-import sensornet.store.DataDirectory;
+import sensornet.replication.store.directory.DataDirectory;
 
 /** Finds the group's other hosts by broadcast. A clone's own peer cannot list them, because the group refuses it. */
 final class AnsweringHosts {

@@ -8,12 +8,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import sensornet.cli.Opt;
-import sensornet.cli.PeerDirectories;
-import sensornet.listen.ListenSettings;
-import sensornet.payload.Ids;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.PeerDirectories;
+import sensornet.model.payload.Ids;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.device.WiredProbes;
+import sensornet.sensor.listen.ListenSettings;
 import sensornet.sensor.source.RecordedIds;
 import sensornet.sensor.source.SensorIds;
 

@@ -13,12 +13,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import sensornet.cli.Opt;
-import sensornet.cli.PathText;
-import sensornet.cli.UsageException;
-import sensornet.listen.ListenSettings;
-import sensornet.net.Interfaces;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.PathText;
+import sensornet.cli.common.UsageException;
+import sensornet.replication.net.Interfaces;
 import sensornet.sensor.SensorSpec;
+import sensornet.sensor.listen.ListenSettings;
 import sensornet.tls.SecretFiles;
 
 /**

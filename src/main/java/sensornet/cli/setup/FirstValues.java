@@ -7,15 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import sensornet.alarm.Rule;
-import sensornet.cli.PeerDirectories;
-import sensornet.csvfile.CsvName;
-import sensornet.csvfile.SensorFile;
-import sensornet.csvfile.StoredRow;
-import sensornet.internal.quantity.ColumnMeaning;
-import sensornet.internal.quantity.TemperatureScale;
+import sensornet.cli.common.PeerDirectories;
+import sensornet.domain.health.SourceProgress;
+import sensornet.domain.quantity.ColumnMeaning;
+import sensornet.domain.quantity.TemperatureScale;
+import sensornet.monitor.alarm.rule.Rule;
+import sensornet.replication.csvfile.CsvName;
+import sensornet.replication.csvfile.SensorFile;
+import sensornet.replication.csvfile.StoredRow;
 import sensornet.sensor.SensorSpec;
-import sensornet.sensor.SourceProgress;
 
 /**
  * Waits for the first value of each new source and shows it. This proves that the source works in the service, which runs programs as a

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import sensornet.PeerConfig;
-import sensornet.cli.Opt;
-import sensornet.listen.ListenSettings;
-import sensornet.mdns.GroupName;
-import sensornet.net.BindAddress;
-import sensornet.net.NetException;
+import sensornet.cli.common.Opt;
+import sensornet.http.mdns.GroupName;
+import sensornet.replication.net.BindAddress;
+import sensornet.replication.net.NetException;
 import sensornet.sensor.SensorSpec;
+import sensornet.sensor.listen.ListenSettings;
 
 /** Copies device listeners and their tokens to and from the join line, so that a device can send to any host of the group. */
 record GroupListeners(HostOptions options, DeviceTokens tokens, Prompter prompter) {

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import sensornet.cli.Opt;
-import sensornet.internal.choice.ProbeIds;
-import sensornet.net.Adapter;
-import sensornet.net.BindAddress;
-import sensornet.net.NetException;
+import sensornet.cli.common.Opt;
+import sensornet.domain.choice.ProbeIds;
+import sensornet.replication.net.Adapter;
+import sensornet.replication.net.BindAddress;
+import sensornet.replication.net.NetException;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.device.HostSensors;
 

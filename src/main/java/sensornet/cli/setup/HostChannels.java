@@ -2,18 +2,18 @@ package sensornet.cli.setup;
 
 import java.time.Duration;
 import java.util.List;
-import sensornet.cli.Opt;
-import sensornet.notify.NotifySettings;
-import sensornet.notify.NotifySettings.Destination;
-import sensornet.notify.delivery.Person;
+import sensornet.cli.common.Opt;
+import sensornet.monitor.notify.NotifySettings;
+import sensornet.monitor.notify.NotifySettings.Destination;
+import sensornet.monitor.notify.delivery.Person;
 
 /** Finds the destinations of a {@code --notify} value, and checks or adds its URL parameters. */
-final class HostChannels {
+public final class HostChannels {
     private HostChannels() {
     }
 
     /** Returns the destinations of one {@code --notify} value, or an empty list if the value is invalid. */
-    static List<Destination> destinations(String channel) {
+    public static List<Destination> destinations(String channel) {
         try {
             return NotifySettings.parse(List.of(channel), null, Duration.ofMinutes(1)).destinations();
         } catch (IllegalArgumentException e) {

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import sensornet.base.host.ToolOutput;
-import sensornet.cli.Opt;
-import sensornet.cli.RawOptions;
-import sensornet.findings.MachineFindings;
-import sensornet.net.Adapter;
-import sensornet.net.BindAddress;
-import sensornet.status.DiskSpace;
-import sensornet.store.retention.TrimGate;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.RawOptions;
+import sensornet.monitor.findings.MachineFindings;
+import sensornet.monitor.status.DiskSpace;
+import sensornet.replication.net.Adapter;
+import sensornet.replication.net.BindAddress;
+import sensornet.replication.store.csv.TrimGate;
 
 /** Checks the computer itself, without needing a running peer. Each problem is returned as one line with a suggested fix. */
-final class HostFindings {
+public final class HostFindings {
     private HostFindings() {
     }
 
@@ -75,7 +75,7 @@ final class HostFindings {
     }
 
     /** Returns a warning for each key, keystore or token file in the options that the service cannot read. */
-    static List<String> secretsClosedToService(RawOptions raw) {
+    public static List<String> secretsClosedToService(RawOptions raw) {
         return Opt.SECRET_FILES.stream().filter(opt -> raw.isGiven(opt) && !opt.isNoKey(raw.value(opt).text()))
                 .flatMap(opt -> readableByService(Path.of(raw.value(opt).text())).stream()).toList();
     }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import sensornet.cli.Opt;
+import sensornet.cli.common.Opt;
 import sensornet.tls.GroupKey;
 
 /** The group key in a host's options. A new key stays in memory until {@link HostOptions#save}. */

@@ -19,22 +19,22 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import sensornet.PeerConfig;
-import sensornet.cli.ChangeOptions;
-import sensornet.cli.ConfigReader;
-import sensornet.cli.Opt;
-import sensornet.cli.PathText;
-import sensornet.cli.PeerDirectories;
-import sensornet.cli.RawOptions;
-import sensornet.cli.Secrets;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.ChangeOptions;
+import sensornet.cli.common.ConfigReader;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.PathText;
+import sensornet.cli.common.PeerDirectories;
+import sensornet.cli.common.RawOptions;
+import sensornet.cli.common.Secrets;
+import sensornet.cli.common.UsageException;
 import sensornet.http.OwnNames;
-import sensornet.notify.channel.ChannelOption;
+import sensornet.monitor.notify.channel.ChannelOption;
+import sensornet.replication.store.directory.DataDirectory;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.source.SensorIds;
-import sensornet.store.DataDirectory;
 
 /** The service's configuration: {@code peer.env}, {@code HOST.env} and secrets. Edits stay in memory until {@link #save}. */
-final class HostOptions {
+public final class HostOptions {
     private static final String CONFIG_DIR = "--config-dir";
 
     private final Path directory;
@@ -48,7 +48,7 @@ final class HostOptions {
     private final HostKey key = new HostKey(this);
     private final Map<Path, byte[]> previousContents = new LinkedHashMap<>();
 
-    HostOptions(Path directory) throws IOException {
+    public HostOptions(Path directory) throws IOException {
         this.directory = directory;
         savedPeerEnv = EnvFile.read(directory.resolve("peer.env"));
         peerEnv = savedPeerEnv;
@@ -265,7 +265,7 @@ final class HostOptions {
                 spec.source(), spec.argument(), spec.options(), spec.isIdByPlace())).toList();
     }
 
-    String peerId() {
+    public String peerId() {
         return id;
     }
 

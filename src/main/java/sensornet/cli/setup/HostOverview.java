@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import sensornet.catalog.Catalog;
-import sensornet.cli.ConfigReader;
-import sensornet.cli.Opt;
-import sensornet.cli.RawOptions;
-import sensornet.cli.Secrets;
-import sensornet.cli.Table;
-import sensornet.cli.UsageException;
-import sensornet.internal.choice.ProbeClaim;
-import sensornet.internal.choice.ProbeIds;
+import sensornet.cli.common.ConfigReader;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.RawOptions;
+import sensornet.cli.common.Secrets;
+import sensornet.cli.common.Table;
+import sensornet.cli.common.UsageException;
+import sensornet.domain.choice.ProbeClaim;
+import sensornet.domain.choice.ProbeIds;
+import sensornet.monitor.catalog.Catalog;
 import sensornet.sensor.SensorSpec;
 
 /**

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import sensornet.cli.Opt;
+import sensornet.cli.common.Opt;
 import sensornet.sensor.text.FieldOption;
 
 /**

@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.ParseResult;
-import sensornet.alarm.Rule;
-import sensornet.cli.Opt;
-import sensornet.cli.PeerDirectories;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.PeerDirectories;
+import sensornet.cli.common.UsageException;
 import sensornet.model.Member;
+import sensornet.monitor.alarm.rule.Rule;
+import sensornet.replication.store.directory.DataDirectory;
+import sensornet.replication.store.directory.RenameMark;
 import sensornet.sensor.source.SensorIds;
-import sensornet.store.DataDirectory;
-import sensornet.store.RenameMark;
 
 /**
  * What a new {@code --peer-id} means. A renamed host keeps its sensors and its data. A copy, such as a cloned SD card, leaves both to the

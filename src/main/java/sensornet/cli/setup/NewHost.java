@@ -6,16 +6,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import sensornet.catalog.Catalog;
 import sensornet.client.PeerClient;
 import sensornet.client.PeerStatus;
-import sensornet.findings.MemberFindings;
-import sensornet.internal.health.FindingList;
-import sensornet.internal.message.Errand;
-import sensornet.notify.NotifySettings;
-import sensornet.notify.delivery.ChannelSpec;
-import sensornet.notify.delivery.SendResult;
-import sensornet.sensor.SourceProgress;
+import sensornet.domain.health.FindingList;
+import sensornet.domain.health.SourceProgress;
+import sensornet.monitor.catalog.Catalog;
+import sensornet.monitor.findings.MemberFindings;
+import sensornet.monitor.notify.NotifySettings;
+import sensornet.monitor.notify.delivery.ChannelSpec;
+import sensornet.monitor.notify.delivery.SendResult;
+import sensornet.monitor.notify.message.Errand;
 import sensornet.sensor.source.RecordedIds;
 
 /** The checks that setup runs after a host without data has joined: either a new host, or a known host that was reinstalled. */

@@ -11,8 +11,8 @@ import java.util.Optional;
 import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
-import sensornet.store.DataDirectory;
-import sensornet.store.LoadedOptions;
+import sensornet.replication.store.directory.DataDirectory;
+import sensornet.replication.store.directory.LoadedOptions;
 import sensornet.tls.Tls;
 
 /** Connects setup and doctor to the peer that runs on this host. */

@@ -5,15 +5,15 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import sensornet.alarm.Condition;
-import sensornet.alarm.Rule;
-import sensornet.alarm.RuleException;
-import sensornet.alarm.RuleParser;
-import sensornet.alarm.Selector;
-import sensornet.alarm.Sentences;
-import sensornet.catalog.Catalog;
-import sensornet.catalog.CatalogDesk;
-import sensornet.internal.quantity.TemperatureScale;
+import sensornet.domain.quantity.TemperatureScale;
+import sensornet.monitor.alarm.rule.Condition;
+import sensornet.monitor.alarm.rule.Rule;
+import sensornet.monitor.alarm.rule.RuleException;
+import sensornet.monitor.alarm.rule.RuleParser;
+import sensornet.monitor.alarm.rule.Selector;
+import sensornet.monitor.alarm.rule.Sentences;
+import sensornet.monitor.catalog.Catalog;
+import sensornet.monitor.catalog.CatalogDesk;
 
 /**
  * The name and alarm limits that the user chose for one sensor during setup.

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sensornet.base.text.Passwords;
-import sensornet.cli.ChangeOptions;
+import sensornet.cli.common.ChangeOptions;
 
 /**
  * Detects files in a {@code --sensor} or {@code --notify} value that the user can access but the service cannot.

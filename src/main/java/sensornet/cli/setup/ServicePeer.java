@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import sensornet.PeerConfig;
 import sensornet.base.Threads;
-import sensornet.cli.ChangeTarget;
-import sensornet.cli.Opt;
-import sensornet.cli.Subcommand;
-import sensornet.cli.UsageException;
+import sensornet.base.json.JsonWriter;
+import sensornet.cli.common.ChangeTarget;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 import sensornet.client.Answer;
 import sensornet.client.ChangeAccess;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
-import sensornet.json.JsonWriter;
 
 /** Lets setup query, send commands to and wait for the peer that runs with the newly written options. */
 record ServicePeer(HostOptions options, PeerConfig config, SetupStart.OtherCommands commands, PrintStream err) {

@@ -14,11 +14,11 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import sensornet.cli.ArgumentFile;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.ArgumentFile;
+import sensornet.cli.common.UsageException;
 
 /** A systemd unit, as its files and drop-ins define it. They are read directly, because {@code systemctl show} drops the quotes. */
-final class ServiceUnit {
+public final class ServiceUnit {
     private static final List<String> DIRECTORIES = List.of("etc/systemd/system", "usr/lib/systemd/system");
     private static final Pattern PROGRAM = Pattern.compile(".*(/usr/bin/peer|/usr/share/sensornet/[\\w-]+\\.jar)");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
@@ -29,7 +29,7 @@ final class ServiceUnit {
     private final Map<String, List<String>> settings = new HashMap<>();
 
     /** @param name a full name, such as {@code sensornet-peer@attic.service} */
-    ServiceUnit(Path root, String name) throws IOException {
+    public ServiceUnit(Path root, String name) throws IOException {
         this.root = root;
         this.name = name;
         List<Path> places = Stream.of(name, name.replaceFirst("@.*\\.", "@."))
@@ -66,12 +66,12 @@ final class ServiceUnit {
     }
 
     /** Returns whether the unit runs as the package's user, with no further groups that might let it read a file. */
-    boolean runsAsPackaged() {
+    public boolean runsAsPackaged() {
         return all("User").equals(List.of(SystemService.USER)) && all("Group").isEmpty() && all("SupplementaryGroups").size() == 1;
     }
 
     /** Returns whether a path in the options may be valid only for the running unit. */
-    boolean hasOwnPaths() {
+    public boolean hasOwnPaths() {
         return settings.keySet().stream().anyMatch(setting -> setting.equals("WorkingDirectory") || setting.contains("Credential"));
     }
 
@@ -80,11 +80,11 @@ final class ServiceUnit {
     }
 
     /** Returns the files in which the owner may have set an option. */
-    List<Path> optionFiles() {
+    public List<Path> optionFiles() {
         return Stream.concat(environmentFiles().stream(), files.stream().filter(file -> file.startsWith(root.resolve("etc")))).toList();
     }
 
-    Map<String, String> variables() throws IOException, UsageException {
+    public Map<String, String> variables() throws IOException, UsageException {
         Map<String, String> variables = new HashMap<>();
         for (String assignment : ArgumentFile.words(String.join(" ", all("Environment")), name)) {
             variables.put(assignment.replaceFirst("=.*", ""), assignment.replaceFirst("[^=]*=?", ""));
@@ -99,7 +99,7 @@ final class ServiceUnit {
      * Returns the arguments that the unit gives to the package's program, or empty if it runs another one. A variable that systemd sets at
      * startup, such as {@code STATE_DIRECTORY}, is replaced with its name.
      */
-    Optional<List<String>> arguments() throws IOException, UsageException {
+    public Optional<List<String>> arguments() throws IOException, UsageException {
         Map<String, String> variables = variables();
         List<String> words = new ArrayList<>();
         for (String word : ArgumentFile.words(all("ExecStart").isEmpty() ? "" : all("ExecStart").getLast(), name)) {

@@ -5,9 +5,9 @@ import java.util.List;
 import sensornet.client.AlarmStatus;
 import sensornet.client.PeerClient;
 import sensornet.client.SensorStatus;
-import sensornet.findings.MemberFindings;
-import sensornet.internal.health.Finding;
-import sensornet.internal.health.FindingList;
+import sensornet.domain.health.Finding;
+import sensornet.domain.health.FindingList;
+import sensornet.monitor.findings.MemberFindings;
 
 /** The summary that ends an interactive setup: which sensors are monitored, who is notified, and what to do next. */
 record SetupEnding(List<String> monitored, List<String> notified, List<Finding> findings) {

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sensornet.PeerConfig;
-import sensornet.cli.Opt;
+import sensornet.cli.common.Opt;
 import sensornet.client.PeerClient;
-import sensornet.notify.NotifySettings;
-import sensornet.notify.PeopleDesk;
-import sensornet.notify.PersonText;
-import sensornet.notify.channel.ChannelOption;
-import sensornet.notify.channel.NtfyTopic;
-import sensornet.notify.delivery.ChannelSpec;
-import sensornet.notify.delivery.Person;
+import sensornet.monitor.notify.NotifySettings;
+import sensornet.monitor.notify.PeopleDesk;
+import sensornet.monitor.notify.PersonText;
+import sensornet.monitor.notify.channel.ChannelOption;
+import sensornet.monitor.notify.channel.NtfyTopic;
+import sensornet.monitor.notify.delivery.ChannelSpec;
+import sensornet.monitor.notify.delivery.Person;
 
 /**
  * Adds and removes people with {@code peer person}. If the group cannot add a person, for example while the peer is stopped, the person is

@@ -6,7 +6,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import sensornet.notify.channel.NtfyTopic;
+import sensornet.monitor.notify.channel.NtfyTopic;
 
 /**
  * Helps the user connect a phone to the dashboard and the ntfy topics. Methods that run a command return whether it succeeded.

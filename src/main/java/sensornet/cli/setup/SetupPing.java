@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import sensornet.base.text.DurationText;
-import sensornet.cli.Opt;
+import sensornet.cli.common.Opt;
 
 /** Offers {@code --ping}. If the Internet connection fails, only an external service can notify the user within minutes. */
 final class SetupPing {

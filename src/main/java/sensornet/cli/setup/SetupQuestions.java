@@ -12,17 +12,17 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import sensornet.catalog.Catalog;
-import sensornet.catalog.CatalogDesk;
-import sensornet.cli.Opt;
+import sensornet.cli.common.Opt;
 import sensornet.cli.setup.Hardware.AttachedSensor;
-import sensornet.internal.choice.GroupSetting;
-import sensornet.notify.channel.ChannelOption;
-import sensornet.notify.channel.NtfyTopic;
+import sensornet.domain.choice.GroupSetting;
+import sensornet.monitor.catalog.Catalog;
+import sensornet.monitor.catalog.CatalogDesk;
+import sensornet.monitor.notify.channel.ChannelOption;
+import sensornet.monitor.notify.channel.NtfyTopic;
+import sensornet.monitor.summary.SummarySchedule;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.program.BluetoothRadio;
 import sensornet.sensor.source.SensorIds;
-import sensornet.summary.SummarySchedule;
 import sensornet.tls.GroupKey;
 
 /** The questions of setup. The answers change the options in memory: nothing is written or sent here. */

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import sensornet.base.Threads;
-import sensornet.cli.PeerDirectories;
-import sensornet.store.DataDirectory;
-import sensornet.store.RenameMark;
+import sensornet.cli.common.PeerDirectories;
+import sensornet.replication.store.directory.DataDirectory;
+import sensornet.replication.store.directory.RenameMark;
 
 /**
  * Restarts the service with new options. If the peer fails to start or setup is interrupted, it restores the options that the host

@@ -2,7 +2,7 @@ package sensornet.cli.setup;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import sensornet.alarm.Condition;
+import sensornet.monitor.alarm.rule.Condition;
 
 /** Expands shorthand limits into rule syntax, such as "-15" into "above -15" or "2-8" into "outside 2..8". */
 final class ShortLimits {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import sensornet.cli.Opt;
+import sensornet.cli.common.Opt;
 import sensornet.sensor.SensorSpec;
 import sensornet.sensor.source.RecordedIds;
 import sensornet.sensor.source.SensorIds;

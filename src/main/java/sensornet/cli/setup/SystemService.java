@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import sensornet.base.host.ToolOutput;
-import sensornet.cli.ChangeOptions;
-import sensornet.cli.Opt;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.ChangeOptions;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.UsageException;
 
 /** The systemd unit of one peer. */
-record SystemService(String peerId) {
+public record SystemService(String peerId) {
     static final Path CONFIG = Path.of("/etc/sensornet");
     /** The unit's command line gives these options, so the option files cannot change them. */
     static final Map<Opt, String> FIXED = Map.of(Opt.KEEP_DATA, "true", Opt.DATA_DIR, ChangeOptions.OF_SERVICE.toString(),
@@ -20,7 +20,7 @@ record SystemService(String peerId) {
     /** The timeout for controlling the unit. At startup a peer may repair its history, which takes minutes on a slow host. */
     private static final Duration CONTROL_TIMEOUT = Duration.ofMinutes(15);
 
-    String unit() {
+    public String unit() {
         return "sensornet-peer@" + peerId;
     }
 

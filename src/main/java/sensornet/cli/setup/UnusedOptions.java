@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import sensornet.PeerConfig;
 import sensornet.base.text.NearestWord;
 import sensornet.client.AlarmStatus;
-import sensornet.notify.delivery.ChannelSpec;
+import sensornet.monitor.notify.delivery.ChannelSpec;
 import sensornet.sensor.source.SensorOption;
 
 /** Finds options of this host that have no effect. */

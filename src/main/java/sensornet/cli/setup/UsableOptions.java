@@ -6,14 +6,14 @@ import java.util.function.BiConsumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import sensornet.PeerConfig;
-import sensornet.cli.ConfigReader;
-import sensornet.cli.Opt;
-import sensornet.cli.RawOptions;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.ConfigReader;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.RawOptions;
+import sensornet.cli.common.UsageException;
 import sensornet.tls.TlsException;
 
 /** Finds all invalid options, where a peer would stop at the first. */
-final class UsableOptions {
+public final class UsableOptions {
     private static final Pattern OPTION = Pattern.compile("--[a-z-]+|PEER_[A-Z_]+");
 
     private UsableOptions() {
@@ -25,7 +25,7 @@ final class UsableOptions {
      * @param refused gets each dropped option and the reason
      * @throws UsageException if an error names no option that could be dropped
      */
-    static PeerConfig read(RawOptions raw, String id, BiConsumer<Opt, Exception> refused) throws UsageException {
+    public static PeerConfig read(RawOptions raw, String id, BiConsumer<Opt, Exception> refused) throws UsageException {
         while (true) {
             try {
                 return ConfigReader.read(raw, id);

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
-import sensornet.payload.QuantityNames;
+import sensornet.model.payload.QuantityNames;
 
 /**
  * Names the further quantities of one device. A quantity with a label is named after it, so that the column says what it

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.payload.Ids;
+import sensornet.model.payload.Ids;
 import sensornet.sensor.source.SensorIds;
 import sensornet.sensor.source.SettledIds;
 import sensornet.sensor.source.SourceSetup;

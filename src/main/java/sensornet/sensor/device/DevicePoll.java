@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import sensornet.payload.Numbers;
+import sensornet.model.payload.Numbers;
 import sensornet.sensor.guard.Ranges;
 import sensornet.sensor.guard.Retry;
 import sensornet.sensor.guard.Spells;

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.internal.choice.OwnProbes;
+import sensornet.domain.choice.OwnProbes;
 import sensornet.sensor.guard.Gate;
 import sensornet.sensor.guard.GuardedPoll;
 import sensornet.sensor.guard.Ranges;

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import sensornet.internal.choice.ProbeFamily;
-import sensornet.payload.Payload;
+import sensornet.domain.choice.ProbeFamily;
+import sensornet.model.payload.Payload;
 import sensornet.sensor.source.Quantity;
 
 /**

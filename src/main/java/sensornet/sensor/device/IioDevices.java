@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import sensornet.payload.Payload;
+import sensornet.model.payload.Payload;
 import sensornet.sensor.source.HumidityUnit;
 import sensornet.sensor.source.Quantity;
 

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import sensornet.internal.choice.ProbeFamily;
+import sensornet.domain.choice.ProbeFamily;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Range;
 

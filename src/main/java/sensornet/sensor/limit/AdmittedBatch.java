@@ -1,7 +1,7 @@
 package sensornet.sensor.limit;
 
 import java.util.Arrays;
-import sensornet.payload.Payload;
+import sensornet.model.payload.Payload;
 import sensornet.sensor.source.ReadingSink;
 
 /** Collects the admitted readings of one {@link ReadingSink#put} call. Avoids copying if all are admitted. Not thread-safe. */

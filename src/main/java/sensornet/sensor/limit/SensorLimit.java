@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sensornet.base.RateLimitedLog;
-import sensornet.payload.Payload;
-import sensornet.payload.Scan;
+import sensornet.model.payload.Payload;
+import sensornet.model.payload.Scan;
 import sensornet.sensor.source.ReadingSink;
 import sensornet.sensor.source.RecordedIds;
 

@@ -3,7 +3,7 @@ package sensornet.sensor.source;
 import java.text.Normalizer;
 import java.util.Locale;
 import sensornet.base.Checksum;
-import sensornet.payload.QuantityNames;
+import sensornet.model.payload.QuantityNames;
 
 /** Makes names of quantities from the names that devices, programs and files give to their values. */
 public final class FieldNames {

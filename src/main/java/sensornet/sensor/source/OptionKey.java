@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import sensornet.base.text.DurationText;
 import sensornet.base.text.ZoneNames;
-import sensornet.payload.QuantityNames;
+import sensornet.model.payload.QuantityNames;
 
 /** What {@code --sensor-option} can set. */
 public enum OptionKey {

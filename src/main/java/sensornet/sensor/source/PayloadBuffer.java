@@ -3,7 +3,7 @@ package sensornet.sensor.source;
 import java.util.Arrays;
 import java.util.List;
 import sensornet.model.Run;
-import sensornet.payload.Payload;
+import sensornet.model.payload.Payload;
 
 /** Collects payloads for one put: joined by {@code ;}, at most {@link Run#MAX_BYTES}. Not thread-safe. */
 public final class PayloadBuffer {

@@ -1,6 +1,6 @@
 package sensornet.sensor.source;
 
-import sensornet.internal.quantity.Dimension;
+import sensornet.domain.quantity.Dimension;
 
 /** The three quantities that have a column in every CSV file. Each has a fixed unit. */
 public enum Quantity {

@@ -3,7 +3,7 @@ package sensornet.sensor.source;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.domain.quantity.ColumnMeaning;
 
 /** Separates quantities that describe a message's reception, such as signal strength, from those that the sensor measured. */
 public final class Reception {

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sensornet.base.file.LiveFiles;
-import sensornet.csvfile.SensorFile;
-import sensornet.payload.QuantityNames;
+import sensornet.model.payload.QuantityNames;
+import sensornet.replication.csvfile.SensorFile;
 
 /**
  * Looks up the group's recorded sensors in the data directory. Every peer has one CSV file per sensor, whichever host reads that sensor.

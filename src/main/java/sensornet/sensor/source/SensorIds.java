@@ -1,7 +1,7 @@
 package sensornet.sensor.source;
 
 import java.nio.charset.StandardCharsets;
-import sensornet.payload.Ids;
+import sensornet.model.payload.Ids;
 
 /** Checks ids of sensors, peers and groups that come from users; {@link Ids} has the rule. */
 public final class SensorIds {

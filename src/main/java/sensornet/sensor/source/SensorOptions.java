@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import sensornet.base.Checksum;
-import sensornet.internal.calibration.TemperatureOffsets;
-import sensornet.internal.choice.FirstChoices;
+import sensornet.domain.calibration.TemperatureOffsets;
+import sensornet.domain.choice.FirstChoices;
 
 /**
  * Every {@code --sensor-option} of a peer. An option for one sensor replaces one for all sensors. Of several equal ones

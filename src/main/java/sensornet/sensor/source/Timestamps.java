@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import sensornet.payload.Times;
+import sensornet.model.payload.Times;
 
 /**
  * ISO-8601 times in UTC, as text. A time that already ends in {@code Z} keeps its text; one with an offset is moved to

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import sensornet.payload.Numbers;
-import sensornet.payload.QuantityNames;
+import sensornet.model.payload.Numbers;
+import sensornet.model.payload.QuantityNames;
 import sensornet.sensor.source.Texts;
 
 /** Reads lines of CSV. The latest header names their columns. Not thread-safe. */

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import sensornet.base.BoundedMap;
 import sensornet.base.Checksum;
-import sensornet.payload.Numbers;
+import sensornet.model.payload.Numbers;
 
 /**
  * Looks up what a source's fields mean. A field's name usually decides, but a meaning can also be learned from a line: for example, that

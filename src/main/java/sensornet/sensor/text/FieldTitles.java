@@ -3,7 +3,7 @@ package sensornet.sensor.text;
 import java.util.Collections;
 import java.util.Map;
 import sensornet.base.BoundedMap;
-import sensornet.internal.quantity.TitleMeaning;
+import sensornet.domain.quantity.TitleMeaning;
 
 /**
  * Interprets field names in a device's messages: {@code Box temp}, for example, is a temperature. Uses {@link TitleMeaning}, the same rules

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import sensornet.internal.quantity.UnitsInText;
-import sensornet.payload.Numbers;
-import sensornet.payload.QuantityNames;
+import sensornet.domain.quantity.UnitsInText;
+import sensornet.model.payload.Numbers;
+import sensornet.model.payload.QuantityNames;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Texts;
 

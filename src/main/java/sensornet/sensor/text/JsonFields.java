@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import sensornet.json.JsonReader;
-import sensornet.payload.QuantityNames;
+import sensornet.base.json.JsonReader;
+import sensornet.model.payload.QuantityNames;
 import sensornet.sensor.source.Texts;
 
 /** Finds the values in a JSON object, including those of inner objects. */

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import sensornet.base.BoundedMap;
-import sensornet.internal.quantity.TitleMeaning;
+import sensornet.domain.quantity.TitleMeaning;
 
 /**
  * Classifies the values of a JSON message by their keys: a time, a device id, a measurement, a setting, or message metadata. For example,

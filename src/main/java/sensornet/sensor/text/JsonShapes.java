@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import sensornet.internal.quantity.StateWords;
-import sensornet.payload.Numbers;
-import sensornet.payload.Payload;
+import sensornet.domain.quantity.StateWords;
+import sensornet.model.payload.Numbers;
+import sensornet.model.payload.Payload;
 
 /**
  * Splits one JSON message into parts, each for one device at one time. It recognises lists of names and values, lists of readings, and

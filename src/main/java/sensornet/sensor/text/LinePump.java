@@ -5,7 +5,7 @@ import java.io.InputStream;
 import org.apache.commons.io.ByteOrderMark;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sensornet.payload.Scan;
+import sensornet.model.payload.Scan;
 import sensornet.sensor.source.PayloadBuffer;
 import sensornet.sensor.source.ReadingSink;
 

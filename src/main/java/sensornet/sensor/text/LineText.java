@@ -10,7 +10,7 @@ import java.nio.charset.CoderResult;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import org.apache.commons.io.ByteOrderMark;
-import sensornet.payload.Scan;
+import sensornet.model.payload.Scan;
 import sensornet.sensor.source.Encodings;
 import sensornet.sensor.source.Texts;
 

@@ -12,10 +12,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import sensornet.internal.quantity.Conversion;
-import sensornet.internal.quantity.UnitOfMeasure;
-import sensornet.internal.quantity.UnitsInText;
-import sensornet.payload.Numbers;
+import sensornet.domain.quantity.Conversion;
+import sensornet.domain.quantity.UnitOfMeasure;
+import sensornet.domain.quantity.UnitsInText;
+import sensornet.model.payload.Numbers;
 import sensornet.sensor.source.FieldNames;
 
 /**

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import sensornet.base.BoundedMap;
-import sensornet.internal.choice.ChosenTitle;
-import sensornet.internal.choice.SeenFields;
+import sensornet.domain.choice.ChosenTitle;
+import sensornet.domain.choice.SeenFields;
 import sensornet.sensor.source.FieldRules;
 import sensornet.sensor.source.Quantity;
 

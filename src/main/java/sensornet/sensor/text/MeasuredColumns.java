@@ -2,7 +2,7 @@ package sensornet.sensor.text;
 
 import java.util.Collection;
 import java.util.List;
-import sensornet.internal.quantity.ColumnMeaning;
+import sensornet.domain.quantity.ColumnMeaning;
 
 /** Picks the columns of a reading in which two probes can be told apart. */
 public final class MeasuredColumns {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import sensornet.json.JsonReader;
-import sensornet.payload.Numbers;
+import sensornet.base.json.JsonReader;
+import sensornet.model.payload.Numbers;
 
 /**
  * Reads a message in the form in which {@code mosquitto_sub -F %J} and {@code %j} print it: an object around the payload.

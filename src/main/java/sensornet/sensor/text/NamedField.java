@@ -3,7 +3,7 @@ package sensornet.sensor.text;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import sensornet.payload.Numbers;
+import sensornet.model.payload.Numbers;
 import sensornet.sensor.source.FieldNames;
 import sensornet.sensor.source.FieldRules;
 import sensornet.sensor.source.Texts;

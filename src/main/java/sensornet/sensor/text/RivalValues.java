@@ -2,7 +2,7 @@ package sensornet.sensor.text;
 
 import java.util.ArrayList;
 import java.util.List;
-import sensornet.internal.quantity.TitleMeaning;
+import sensornet.domain.quantity.TitleMeaning;
 import sensornet.sensor.source.FieldNames;
 import sensornet.sensor.source.FieldRules;
 import sensornet.sensor.source.Quantity;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import sensornet.payload.Numbers;
+import sensornet.model.payload.Numbers;
 import sensornet.sensor.source.Texts;
 
 /** Resolves the records of a SenML pack (RFC 8428), in which a base name, time, unit or value applies to all later records. */

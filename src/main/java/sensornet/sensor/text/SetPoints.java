@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import sensornet.base.BoundedMap;
-import sensornet.internal.choice.SeenFields;
+import sensornet.domain.choice.SeenFields;
 import sensornet.sensor.source.FieldRules;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.text.ColumnOffers.Offer;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import sensornet.payload.Numbers;
+import sensornet.model.payload.Numbers;
 import sensornet.sensor.source.FieldNames;
 
 /**

@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import sensornet.internal.quantity.ColumnMeaning;
-import sensornet.internal.quantity.StateWords;
-import sensornet.internal.quantity.ValueKind;
+import sensornet.domain.quantity.ColumnMeaning;
+import sensornet.domain.quantity.StateWords;
+import sensornet.domain.quantity.ValueKind;
 import sensornet.sensor.source.FieldNames;
 
 /**

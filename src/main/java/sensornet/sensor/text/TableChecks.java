@@ -2,9 +2,9 @@ package sensornet.sensor.text;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import sensornet.internal.quantity.Dimension;
-import sensornet.internal.quantity.TitleMeaning;
-import sensornet.payload.Numbers;
+import sensornet.domain.quantity.Dimension;
+import sensornet.domain.quantity.TitleMeaning;
+import sensornet.model.payload.Numbers;
 import sensornet.sensor.source.FieldRules;
 import sensornet.sensor.source.Quantity;
 import sensornet.sensor.source.Texts;

@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import sensornet.internal.quantity.Conversion;
-import sensornet.internal.quantity.UnitOfMeasure;
-import sensornet.payload.Numbers;
+import sensornet.domain.quantity.Conversion;
+import sensornet.domain.quantity.UnitOfMeasure;
+import sensornet.model.payload.Numbers;
 import sensornet.sensor.source.Quantity;
 
 /**

@@ -3,9 +3,9 @@ package sensornet.sensor.text;
 import java.util.Map;
 import java.util.Optional;
 import sensornet.base.BoundedMap;
-import sensornet.internal.choice.ValueGap;
-import sensornet.internal.quantity.ColumnMeaning;
-import sensornet.internal.quantity.ValueKind;
+import sensornet.domain.choice.ValueGap;
+import sensornet.domain.quantity.ColumnMeaning;
+import sensornet.domain.quantity.ValueKind;
 
 /** Compares the values of the ids that fill one column. Each id is compared with the oldest one that still reports. Not thread-safe. */
 final class ValuesById {

@@ -2,8 +2,8 @@ package sensornet.sensor.text;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import sensornet.internal.quantity.Dimension;
-import sensornet.internal.quantity.UnitOfMeasure;
+import sensornet.domain.quantity.Dimension;
+import sensornet.domain.quantity.UnitOfMeasure;
 import sensornet.sensor.source.FieldNames;
 
 /**

@@ -12,8 +12,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import sensornet.bridge.ProgressLine;
-import sensornet.bridge.TargetFailure;
+import sensornet.bridge.common.ProgressLine;
+import sensornet.bridge.common.TargetFailure;
 import sensornet.client.ReadingProgress;
 import sensornet.feed.TestRecord;
 

@@ -13,7 +13,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
-import sensornet.bridge.TargetFailure;
+import sensornet.bridge.common.TargetFailure;
 
 class KafkaSessionTest {
     private static final KafkaTarget NOWHERE = new KafkaTarget(List.of("127.0.0.1:1"), "readings", "sensors", Map.of());

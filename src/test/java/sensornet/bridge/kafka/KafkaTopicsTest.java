@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sensornet.FreePorts;
-import sensornet.bridge.TargetFailure;
+import sensornet.bridge.common.TargetFailure;
 
 class KafkaTopicsTest {
     private static final int VERSIONS = 18;

@@ -12,8 +12,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import picocli.CommandLine;
-import sensornet.bridge.TargetFailure;
-import sensornet.cli.UsageException;
+import sensornet.bridge.common.TargetFailure;
+import sensornet.cli.common.UsageException;
 import sensornet.sensor.Eventually;
 import sensornet.sensor.Mosquitto;
 

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import sensornet.base.json.JsonReader;
 import sensornet.feed.TestRecord;
-import sensornet.json.JsonReader;
 
 class HomeAssistantTest {
     private final HomeAssistant discovery = new HomeAssistant(new Topics("home/log"));

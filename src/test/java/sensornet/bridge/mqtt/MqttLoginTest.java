@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.UsageException;
 import sensornet.sensor.Mosquitto;
 import sensornet.tls.TestCa;
 

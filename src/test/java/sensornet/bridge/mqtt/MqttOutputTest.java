@@ -7,8 +7,8 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import sensornet.bridge.ProgressLine;
-import sensornet.bridge.TargetFailure;
+import sensornet.bridge.common.ProgressLine;
+import sensornet.bridge.common.TargetFailure;
 import sensornet.client.ReadingProgress;
 import sensornet.feed.TestRecord;
 

@@ -1,7 +1,7 @@
 package sensornet.bridge.mqtt;
 
 import java.util.List;
-import sensornet.bridge.ProgressLine;
+import sensornet.bridge.common.ProgressLine;
 import sensornet.client.ReadingProgress;
 
 /** Creates an {@link MqttOutput} for tests. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sensornet.bridge.BridgeStatus;
+import sensornet.bridge.common.BridgeStatus;
 import sensornet.sensor.Eventually;
 import sensornet.sensor.Mosquitto;
 

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import sensornet.bridge.TargetFailure;
-import sensornet.catalog.Catalog;
+import sensornet.bridge.common.TargetFailure;
 import sensornet.feed.TestRecord;
+import sensornet.monitor.catalog.Catalog;
 
 /** Tests which probe feeds which Home Assistant entity over time. The probes a, b and c share a name, and report once a minute. */
 class ProbePairTest {

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import sensornet.alarm.Selector;
-import sensornet.bridge.TargetFailure;
-import sensornet.catalog.Catalog;
-import sensornet.catalog.Hiding;
+import sensornet.base.json.JsonReader;
+import sensornet.bridge.common.TargetFailure;
 import sensornet.feed.TestRecord;
-import sensornet.json.JsonReader;
+import sensornet.monitor.alarm.rule.Selector;
+import sensornet.monitor.catalog.Catalog;
+import sensornet.monitor.catalog.Hiding;
 
 class StateTopicsTest {
     private static final Topics TOPICS = new Topics("t");

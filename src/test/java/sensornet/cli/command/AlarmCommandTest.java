@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
-import sensornet.cli.Subcommand;
+import sensornet.base.json.JsonReader;
 import sensornet.cli.Subcommands;
-import sensornet.cli.UsageException;
-import sensornet.json.JsonReader;
-import sensornet.notify.StandIn;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
+import sensornet.monitor.notify.StandIn;
 import sensornet.process.Await;
 
 /** The commands and routes against a whole peer. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.UsageException;
 
 /** The route and the command together. */
 class ExportCommandTest {

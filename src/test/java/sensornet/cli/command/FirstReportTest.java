@@ -22,9 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FullTier;
-import sensornet.cli.UsageException;
-import sensornet.logbook.Edit;
-import sensornet.report.DailyCheck;
+import sensornet.cli.common.UsageException;
+import sensornet.monitor.report.DailyCheck;
+import sensornet.replication.logbook.Edit;
 
 /** The June of a vaccine fridge that was installed on the 12th at noon, and reports every five minutes. */
 @FullTier

@@ -9,14 +9,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import sensornet.base.json.JsonReader;
 import sensornet.client.AlarmStatus;
 import sensornet.client.Answer;
 import sensornet.client.HttpText;
 import sensornet.client.PeerStatus;
 import sensornet.client.SensorStatus;
-import sensornet.internal.health.FindingList;
-import sensornet.internal.quantity.TemperatureScale;
-import sensornet.json.JsonReader;
+import sensornet.domain.health.FindingList;
+import sensornet.domain.quantity.TemperatureScale;
 
 class GroupTableTest {
     private static PeerStatus read(String json) {

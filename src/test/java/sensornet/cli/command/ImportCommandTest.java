@@ -33,20 +33,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.cli.Subcommands;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.UsageException;
+import sensornet.domain.quantity.TemperatureScale;
 import sensornet.feed.CommittedReading;
-import sensornet.imports.send.ImportDesk;
-import sensornet.imports.send.ImportedSpans;
-import sensornet.internal.quantity.TemperatureScale;
-import sensornet.logbook.Edit;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.LogbookEvent;
-import sensornet.logbook.MemoryLogbooks;
-import sensornet.logbook.Roster;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.LogbookEvent;
+import sensornet.replication.logbook.MemoryLogbooks;
+import sensornet.replication.logbook.Roster;
+import sensornet.sensor.imports.send.ImportDesk;
+import sensornet.sensor.imports.send.ImportedSpans;
 import sensornet.sensor.limit.SensorLimit;
-import sensornet.submit.KnownReadings;
-import sensornet.submit.MemoryRecord;
-import sensornet.submit.Submitter;
+import sensornet.sensor.submit.KnownReadings;
+import sensornet.sensor.submit.MemoryRecord;
+import sensornet.sensor.submit.Submitter;
 
 /** The command against a peer's desk, without a process or a socket. */
 class ImportCommandTest {

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.FullTier;
-import sensornet.cli.UsageException;
-import sensornet.logbook.Edit;
+import sensornet.cli.common.UsageException;
+import sensornet.replication.logbook.Edit;
 
 /** The report goes by the silence limit and the judge of the alarms. The probe reports every five minutes, from 20 May to July. */
 @FullTier

@@ -18,18 +18,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import sensornet.alarm.Notice;
 import sensornet.base.Counters;
+import sensornet.base.json.JsonReader;
 import sensornet.cli.PeerCommand;
 import sensornet.client.HttpText;
+import sensornet.domain.health.HostReports;
 import sensornet.http.HttpFront;
 import sensornet.http.LogbookHandler;
-import sensornet.internal.health.HostReports;
-import sensornet.json.JsonReader;
-import sensornet.logbook.Edit;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.MemoryLogbooks;
-import sensornet.notify.Notices;
+import sensornet.monitor.alarm.notice.Notice;
+import sensornet.monitor.notify.Notices;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.MemoryLogbooks;
 
 /** The route and the command together. */
 class LogbookCommandTest {

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sensornet.catalog.CatalogDesk;
-import sensornet.cli.UsageException;
-import sensornet.logbook.Edit;
+import sensornet.cli.common.UsageException;
+import sensornet.monitor.catalog.CatalogDesk;
+import sensornet.replication.logbook.Edit;
 
 /** What is done later changes no figure of a past period. Only what a sensor is called may change. */
 @Tag("long")

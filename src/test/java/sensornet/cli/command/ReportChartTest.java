@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import sensornet.cli.UsageException;
-import sensornet.logbook.Edit;
+import sensornet.cli.common.UsageException;
+import sensornet.replication.logbook.Edit;
 
 /** Reads the chart as a person does: by the labels of its axes. */
 class ReportChartTest {

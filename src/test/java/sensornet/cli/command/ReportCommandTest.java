@@ -27,11 +27,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sensornet.cli.UsageException;
-import sensornet.internal.choice.GroupSetting;
-import sensornet.logbook.Edit;
-import sensornet.report.DailyCheck;
-import sensornet.verify.Verify;
+import sensornet.cli.common.UsageException;
+import sensornet.domain.choice.GroupSetting;
+import sensornet.monitor.report.DailyCheck;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.verify.Verify;
 
 /** The route and the command together. */
 class ReportCommandTest {

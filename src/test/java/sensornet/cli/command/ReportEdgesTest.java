@@ -24,9 +24,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FullTier;
-import sensornet.cli.UsageException;
-import sensornet.logbook.Edit;
-import sensornet.report.DailyCheck;
+import sensornet.cli.common.UsageException;
+import sensornet.monitor.report.DailyCheck;
+import sensornet.replication.logbook.Edit;
 
 /** What a report says about repeated dropouts, changing limits, the ends of its period, wrong clocks and expired rows. */
 @FullTier

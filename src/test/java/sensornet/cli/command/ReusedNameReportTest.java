@@ -17,9 +17,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.FullTier;
-import sensornet.catalog.RetiredProbes;
-import sensornet.cli.UsageException;
-import sensornet.logbook.Edit;
+import sensornet.cli.common.UsageException;
+import sensornet.monitor.catalog.RetiredProbes;
+import sensornet.replication.logbook.Edit;
 
 /** "Freezer 3" has the probe a, and thaws for six hours in March. Its probe or its name is used again later. */
 @FullTier

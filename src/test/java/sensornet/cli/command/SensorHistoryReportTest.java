@@ -21,12 +21,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.FullTier;
-import sensornet.cli.UsageException;
-import sensornet.internal.timeline.LiveTimeline;
-import sensornet.internal.timeline.SensorTimeline;
-import sensornet.logbook.Edit;
-import sensornet.query.Histories;
-import sensornet.query.SensorHistory;
+import sensornet.cli.common.UsageException;
+import sensornet.monitor.query.Histories;
+import sensornet.monitor.query.SensorHistory;
+import sensornet.monitor.timeline.LiveTimeline;
+import sensornet.monitor.timeline.SensorTimeline;
+import sensornet.replication.logbook.Edit;
 
 /** Which rows and limits go into a report. The freezer thaws for six hours in June. */
 @FullTier

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
-import sensornet.cli.Subcommand;
 import sensornet.cli.Subcommands;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 import sensornet.process.Await;
 
 /** An owner knows "Freezer 4", and not its id. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.cli.Subcommands;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.UsageException;
 import sensornet.sensor.device.FakeSysfs;
 
 class SensorsCommandTest {

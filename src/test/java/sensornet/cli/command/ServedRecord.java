@@ -21,19 +21,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import sensornet.base.Counters;
-import sensornet.catalog.CatalogDesk;
-import sensornet.catalog.LiveCatalog;
-import sensornet.cli.Subcommand;
 import sensornet.cli.Subcommands;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 import sensornet.http.ExportRoutes;
 import sensornet.http.HttpFront;
-import sensornet.logbook.Edit;
-import sensornet.logbook.Logbook;
-import sensornet.logbook.MemoryLogbooks;
-import sensornet.query.CsvReadings;
-import sensornet.query.Histories;
-import sensornet.status.DiskSpace;
+import sensornet.monitor.catalog.CatalogDesk;
+import sensornet.monitor.catalog.LiveCatalog;
+import sensornet.monitor.query.CsvReadings;
+import sensornet.monitor.query.Histories;
+import sensornet.monitor.status.DiskSpace;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.MemoryLogbooks;
 
 /** CSV files and a logbook behind the real routes of export and report. */
 final class ServedRecord implements AutoCloseable {

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.FullTier;
-import sensornet.cli.UsageException;
-import sensornet.logbook.Edit;
+import sensornet.cli.common.UsageException;
+import sensornet.replication.logbook.Edit;
 
 /** What the verdict says of a snooze. The freezer is warm on 2 June from 10:00 to 16:00, and has no data on 3 June from 10:00 to 12:00. */
 @FullTier

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.UsageException;
 import sensornet.process.Await;
 
 class TailCommandTest {

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import sensornet.client.HttpText;
 import sensornet.client.ReadingFeed;
 import sensornet.client.ReadingProgress;
-import sensornet.export.RowFilter;
-import sensornet.export.RowFormat;
+import sensornet.feed.format.RowFilter;
+import sensornet.feed.format.RowFormat;
 
 /** What is written down has been printed, whatever becomes of the output and the file. */
 class TailOutputTest {

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FullTier;
-import sensornet.cli.UsageException;
-import sensornet.logbook.Edit;
+import sensornet.cli.common.UsageException;
+import sensornet.replication.logbook.Edit;
 
 /** A sensor is out of range while any living probe is, and has data while any has. The probes report for a day, and a little longer. */
 @FullTier

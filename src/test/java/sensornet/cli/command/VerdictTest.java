@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.FullTier;
 import sensornet.base.ThisRelease;
-import sensornet.cli.UsageException;
-import sensornet.logbook.Edit;
+import sensornet.cli.common.UsageException;
+import sensornet.replication.logbook.Edit;
 
 /** What an auditor reads on the first sheet of June. Each probe reports every five minutes, from the last day of May into July. */
 @FullTier

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import sensornet.cli.Opt;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.UsageException;
 import sensornet.tls.GroupKey;
 
 /** Which devices a host takes after setup. */

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.FullTier;
-import sensornet.cli.Opt;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.UsageException;
 
 /** Tests what setup does with an earlier {@code map} when it gets a new one. The id {@code web} names a source. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "as SetupCommandTest")

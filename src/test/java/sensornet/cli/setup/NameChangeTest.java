@@ -15,10 +15,10 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import sensornet.cli.Opt;
-import sensornet.cli.UsageException;
-import sensornet.store.DataDirectory;
-import sensornet.store.RenameMark;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.UsageException;
+import sensornet.replication.store.directory.DataDirectory;
+import sensornet.replication.store.directory.RenameMark;
 
 /** A new name for the host lab3, up to the files. No other host answers here; {@code CloneIT} has real peers. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sysfs and file modes")

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import sensornet.cli.ConfigReader;
-import sensornet.cli.RawOptions;
-import sensornet.store.LoadedOptions;
+import sensornet.cli.common.ConfigReader;
+import sensornet.cli.common.RawOptions;
+import sensornet.replication.store.directory.LoadedOptions;
 
 /** Which differences between the option files and a running peer call for a restart. */
 class RunningPeerTest {

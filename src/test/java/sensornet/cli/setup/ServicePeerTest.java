@@ -18,9 +18,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sensornet.cli.Opt;
+import sensornet.cli.common.Opt;
 import sensornet.client.ChangeAccess;
-import sensornet.store.DataDirectory;
+import sensornet.replication.store.directory.DataDirectory;
 
 /** Setup's own limit is zero here, so only a fetch lets it wait. */
 class ServicePeerTest {

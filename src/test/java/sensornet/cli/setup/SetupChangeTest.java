@@ -18,8 +18,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.FullTier;
-import sensornet.cli.Opt;
-import sensornet.cli.UsageException;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.UsageException;
 
 /** What setup keeps of a host, and whom it would ring. {@code SetupIT} has the cases with a peer. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "as SetupCommandTest")

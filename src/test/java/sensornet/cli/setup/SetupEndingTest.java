@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import sensornet.findings.MemberFindings;
-import sensornet.internal.health.Finding;
+import sensornet.domain.health.Finding;
+import sensornet.monitor.findings.MemberFindings;
 
 class SetupEndingTest {
     private static final Finding ALONE = Finding.advice(MemberFindings.ALONE, "a", "a is alone", "");

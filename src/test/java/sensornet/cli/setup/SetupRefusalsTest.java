@@ -15,10 +15,10 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.FullTier;
-import sensornet.cli.Opt;
-import sensornet.cli.UsageException;
-import sensornet.notify.channel.NtfyTopic;
-import sensornet.notify.delivery.Person;
+import sensornet.cli.common.Opt;
+import sensornet.cli.common.UsageException;
+import sensornet.monitor.notify.channel.NtfyTopic;
+import sensornet.monitor.notify.delivery.Person;
 
 /** Setup on a host whose saved options are unsafe, and therefore refused. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sysfs and file modes")

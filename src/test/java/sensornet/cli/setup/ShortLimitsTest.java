@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import sensornet.alarm.Condition;
+import sensornet.monitor.alarm.rule.Condition;
 
 class ShortLimitsTest {
     @ParameterizedTest

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import sensornet.cli.Opt;
+import sensornet.cli.common.Opt;
 
 @Tag("long")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs file modes")

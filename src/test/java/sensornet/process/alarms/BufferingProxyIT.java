@@ -14,7 +14,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import sensornet.notify.NtfyServer;
+import sensornet.monitor.notify.NtfyServer;
 import sensornet.process.Await;
 import sensornet.process.PeerHttp;
 import sensornet.process.PeerProcess;

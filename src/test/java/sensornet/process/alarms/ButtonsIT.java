@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import sensornet.notify.NtfyServer;
+import sensornet.monitor.notify.NtfyServer;
 import sensornet.process.Await;
 import sensornet.process.Jar;
 import sensornet.process.PeerHttp;

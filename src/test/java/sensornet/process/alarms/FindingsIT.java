@@ -31,18 +31,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 import sensornet.FreePorts;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
-import sensornet.internal.health.FindingList;
+import sensornet.domain.health.FindingList;
 import sensornet.model.Identity;
 import sensornet.model.Member;
-import sensornet.notify.NtfyServer;
+import sensornet.monitor.notify.NtfyServer;
 import sensornet.process.Await;
 import sensornet.process.Browser;
 import sensornet.process.Jar;
 import sensornet.process.PeerHttp;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
-import sensornet.wire.Codec;
-import sensornet.wire.Message;
+import sensornet.replication.wire.Codec;
+import sensornet.replication.wire.Message;
 
 /** One fault a row, and what the five views say of it, on two real peers with a real ntfy and browser. */
 class FindingsIT {

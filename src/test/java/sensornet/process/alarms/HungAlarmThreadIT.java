@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.FreePorts;
-import sensornet.alarm.AlarmLock;
-import sensornet.notify.NtfyServer;
+import sensornet.monitor.alarm.AlarmLock;
+import sensornet.monitor.notify.NtfyServer;
 import sensornet.process.Await;
 import sensornet.process.Browser;
 import sensornet.process.Jar;
@@ -153,7 +153,7 @@ class HungAlarmThreadIT {
         arguments.get("port").setValue("" + debugPort);
         VirtualMachine debugger = connector.attach(arguments);
         BreakpointRequest breakpoint = debugger.eventRequestManager().createBreakpointRequest(
-                debugger.classesByName("sensornet.alarm.AlarmWatcher").get(0).methodsByName("step").get(0).location());
+                debugger.classesByName("sensornet.monitor.alarm.AlarmWatcher").get(0).methodsByName("step").get(0).location());
         breakpoint.setSuspendPolicy(EventRequest.SUSPEND_EVENT_THREAD);
         breakpoint.enable();
         ThreadReference alarm = debugger.allThreads().stream().filter(each -> each.name().equals("alarm")).findFirst().orElseThrow();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import sensornet.json.JsonReader;
+import sensornet.base.json.JsonReader;
 import sensornet.process.Await;
 import sensornet.process.Browser;
 import sensornet.process.Commands;

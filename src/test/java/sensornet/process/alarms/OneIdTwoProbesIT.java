@@ -25,7 +25,7 @@ import sensornet.process.PeerHttp;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
 import sensornet.process.WiredLab;
-import sensornet.store.RenameMark;
+import sensornet.replication.store.directory.RenameMark;
 
 /** Two probes are recorded under one id, by two hosts or through one URL. A thaw at either must raise an alarm. */
 class OneIdTwoProbesIT {

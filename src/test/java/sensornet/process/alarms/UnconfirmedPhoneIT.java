@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.chaos.WallClock;
-import sensornet.notify.NtfyServer;
+import sensornet.monitor.notify.NtfyServer;
 import sensornet.process.Await;
 import sensornet.process.Commands;
 import sensornet.process.KeyedLab;

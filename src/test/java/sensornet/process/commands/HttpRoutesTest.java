@@ -21,7 +21,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
-import sensornet.json.JsonReader;
+import sensornet.base.json.JsonReader;
 import sensornet.process.Await;
 import sensornet.process.Readings;
 import sensornet.process.WrittenRows;

@@ -31,7 +31,7 @@ import sensornet.process.Jar;
 import sensornet.process.PeerHttp;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
-import sensornet.store.DataDirectory;
+import sensornet.replication.store.directory.DataDirectory;
 import sensornet.tls.GroupKey;
 
 /** Commands run on the host b, and can read only its data directory. A search finds the host a first. */

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import sensornet.notify.NtfyServer;
+import sensornet.monitor.notify.NtfyServer;
 import sensornet.process.Await;
 import sensornet.process.Browser;
 import sensornet.process.Jar;

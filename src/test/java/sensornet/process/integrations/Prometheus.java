@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import sensornet.json.JsonReader;
+import sensornet.base.json.JsonReader;
 import sensornet.process.Commands;
 import sensornet.process.Peers;
 

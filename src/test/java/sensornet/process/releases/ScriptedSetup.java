@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import sensornet.notify.StandIn;
+import sensornet.monitor.notify.StandIn;
 import sensornet.process.Commands;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;

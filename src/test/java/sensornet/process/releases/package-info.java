@@ -1,2 +1,2 @@
-/** Compares the current build with earlier releases, to check the promises of docs/compatibility.md. */
+/** Compares the current build with earlier releases, to check the promises of docs/internals/compatibility.md. */
 package sensornet.process.releases;

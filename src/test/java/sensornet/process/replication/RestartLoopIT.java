@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import sensornet.notify.StandIn;
+import sensornet.monitor.notify.StandIn;
 import sensornet.process.Commands;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;

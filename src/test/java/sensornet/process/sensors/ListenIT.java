@@ -35,8 +35,8 @@ import sensornet.process.Await;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
 import sensornet.process.WrittenRows;
-import sensornet.shared.Declaration;
-import sensornet.store.logbook.LogbookScan;
+import sensornet.replication.store.logbook.LogbookScan;
+import sensornet.sensor.shared.Declaration;
 
 /** Devices and real clients in front of real peers. */
 class ListenIT {

@@ -23,7 +23,7 @@ import sensornet.process.PeerHttp;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
 
-/** Three peers with {@code shared=true}. The models in {@code sensornet.shared} have the rates and the times. */
+/** Three peers with {@code shared=true}. The models in {@code sensor.shared} have the rates and the times. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class SharedSensorIT {
     @RegisterExtension

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.Needs;
-import sensornet.notify.StandIn;
+import sensornet.monitor.notify.StandIn;
 import sensornet.process.Await;
 import sensornet.process.Commands;
 import sensornet.process.Jar;

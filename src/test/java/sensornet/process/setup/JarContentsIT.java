@@ -32,7 +32,7 @@ import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
-import sensornet.json.JsonReader;
+import sensornet.base.json.JsonReader;
 import sensornet.process.Commands;
 import sensornet.process.Jar;
 import sensornet.process.PeerProcess;

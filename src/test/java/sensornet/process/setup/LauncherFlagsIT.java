@@ -19,7 +19,7 @@ import sensornet.process.Peers;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU timeout")
 class LauncherFlagsIT {
     private static final String ARCHIVED = "CACHE_DIRECTORY=$0 JAVA_OPTS=-XX:+PrintSharedArchiveAndExit scripts/peer 2>&1"
-            + " | grep -e ' sun.security.ssl.Finished ' -e ' sensornet.store.csv.PendingRows '; true";
+            + " | grep -e ' sun.security.ssl.Finished ' -e ' sensornet.replication.store.csv.PendingRows '; true";
 
     @RegisterExtension
     final Peers peers = new Peers();

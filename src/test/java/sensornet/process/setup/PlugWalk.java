@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import sensornet.notify.DummyModem;
+import sensornet.monitor.notify.DummyModem;
 import sensornet.process.Await;
 import sensornet.process.Commands;
 import sensornet.process.Lan;

@@ -16,7 +16,7 @@ import sensornet.process.Commands;
 import sensornet.process.PeerProcess;
 import sensornet.process.SmallDisk;
 import sensornet.process.TerminalSession;
-import sensornet.store.RenameMark;
+import sensornet.replication.store.directory.RenameMark;
 
 /** Setup and doctor with a disk that is full, has failed, or is not the one that the service uses. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "mounts file systems")

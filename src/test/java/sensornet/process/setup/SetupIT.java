@@ -14,14 +14,14 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import sensornet.FreePorts;
 import sensornet.cli.setup.JoinLine;
-import sensornet.notify.NtfyServer;
+import sensornet.monitor.notify.NtfyServer;
 import sensornet.process.Await;
 import sensornet.process.Commands;
 import sensornet.process.Jar;
 import sensornet.process.PeerProcess;
 import sensornet.process.TerminalSession;
 import sensornet.process.WalkSite;
-import sensornet.store.RenameMark;
+import sensornet.replication.store.directory.RenameMark;
 import sensornet.tls.GroupKey;
 
 /** Setup around a start of the service, on one host. */

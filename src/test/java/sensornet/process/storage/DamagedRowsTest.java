@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.InProcessPeer;
 import sensornet.base.LogLines;
 import sensornet.process.Await;
-import sensornet.store.csv.CsvFiles;
-import sensornet.store.csv.FileWatch;
+import sensornet.replication.store.csv.CsvFiles;
+import sensornet.replication.store.csv.FileWatch;
 
 /** A CSV file is damaged under a whole peer, and keeps its length. */
 @Tag("long")

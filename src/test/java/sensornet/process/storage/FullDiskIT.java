@@ -14,7 +14,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import sensornet.notify.StandIn;
+import sensornet.monitor.notify.StandIn;
 import sensornet.process.Await;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import sensornet.notify.StandIn;
+import sensornet.monitor.notify.StandIn;
 import sensornet.process.Await;
 import sensornet.process.Jar;
 import sensornet.process.PeerProcess;

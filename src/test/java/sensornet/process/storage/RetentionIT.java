@@ -24,7 +24,7 @@ import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
 import sensornet.process.Readings;
 import sensornet.process.WrittenRows;
-import sensornet.store.Inspection;
+import sensornet.replication.store.journal.Inspection;
 
 /** Readings that are older than {@code --keep-for} leave all peers, and one peer keeps them in its archive. */
 class RetentionIT {

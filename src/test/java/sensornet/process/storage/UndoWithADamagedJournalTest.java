@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.InProcessPeer;
-import sensornet.cli.Subcommand;
 import sensornet.cli.Subcommands;
-import sensornet.cli.UsageException;
 import sensornet.cli.command.AlarmCommand;
 import sensornet.cli.command.ImportCommand;
+import sensornet.cli.common.Subcommand;
+import sensornet.cli.common.UsageException;
 import sensornet.process.Await;
 
 /** A fridge's file is imported into the freezer, followed by the right file. A bit of the journal flips before the first is undone. */

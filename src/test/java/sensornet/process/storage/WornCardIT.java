@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.client.HttpText;
 import sensornet.client.PeerClient;
-import sensornet.internal.health.Finding;
-import sensornet.internal.health.FindingList;
+import sensornet.domain.health.Finding;
+import sensornet.domain.health.FindingList;
 import sensornet.process.Await;
 import sensornet.process.Jar;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
 import sensornet.process.Readings;
-import sensornet.store.log.SealedFiles;
+import sensornet.replication.store.journal.SealedFiles;
 
 /** G12 with real processes: flipped bits, a sector that cannot be read, and slow writes. */
 class WornCardIT {

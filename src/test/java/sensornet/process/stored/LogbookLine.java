@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** An event in a logbook file, read as docs/protocol.md describes it, and without the program's own parser. */
+/** An event in a logbook file, read as docs/internals/protocol.md describes it, and without the program's own parser. */
 record LogbookLine(String id, String kind) {
     static List<LogbookLine> readAll(Path directory) throws IOException {
         Path file = directory.resolve("logbook");

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import sensornet.json.JsonReader;
+import sensornet.base.json.JsonReader;
 
 /**
  * A request that an old release and the current build must answer alike. The answer is a list of lines.

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import sensornet.json.JsonReader;
+import sensornet.base.json.JsonReader;
 import sensornet.process.Await;
 import sensornet.process.DevicePort;
 import sensornet.process.Jar;

@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.domain.health.Measuring;
 import sensornet.sensor.Logged;
-import sensornet.sensor.Measuring;
 import sensornet.sensor.source.SettledIds;
 
 /** Devices that come and go between the starts of one peer. */

@@ -13,9 +13,9 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.domain.health.Measuring;
 import sensornet.sensor.Eventually;
 import sensornet.sensor.Logged;
-import sensornet.sensor.Measuring;
 
 /** Devices in a made {@code /sys}, measured by running sensors. */
 class DeviceSourcesTest {

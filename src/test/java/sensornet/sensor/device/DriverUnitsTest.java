@@ -9,8 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.Needs;
+import sensornet.domain.health.Measuring;
 import sensornet.sensor.Eventually;
-import sensornet.sensor.Measuring;
 
 /** Each chip with the scales and offsets that its Linux driver prints. */
 class DriverUnitsTest {

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sensornet.domain.health.Measuring;
 import sensornet.sensor.Eventually;
 import sensornet.sensor.Logged;
-import sensornet.sensor.Measuring;
 
 /** Reads 1-Wire probes that behave as they do under Linux's driver. */
 @Tag("long")

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.domain.health.Measuring;
 import sensornet.sensor.Eventually;
 import sensornet.sensor.Logged;
-import sensornet.sensor.Measuring;
 import sensornet.sensor.source.Texts;
 
 /** Real programs, run by running sensors. */

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.domain.health.Measuring;
 import sensornet.sensor.Eventually;
 import sensornet.sensor.Logged;
-import sensornet.sensor.Measuring;
 import sensornet.sensor.Mosquitto;
 
 /** A real Mosquitto, which listens on this machine only, and a sensor that follows its messages. */

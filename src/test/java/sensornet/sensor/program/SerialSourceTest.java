@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.domain.health.Measuring;
 import sensornet.process.Await;
 import sensornet.sensor.Logged;
-import sensornet.sensor.Measuring;
 import sensornet.sensor.Pty;
 import sensornet.sensor.SensorSpec;
 

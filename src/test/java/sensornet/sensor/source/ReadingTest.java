@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import sensornet.payload.Payload;
+import sensornet.model.payload.Payload;
 
 class ReadingTest {
     private static final String NOON = "2024-05-01T12:00:00Z";

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sensornet.internal.calibration.SeededInput;
+import sensornet.domain.calibration.SeededInput;
 import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.PayloadBuffer;
 

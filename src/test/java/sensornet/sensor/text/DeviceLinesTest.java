@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import sensornet.sensor.Measuring;
+import sensornet.domain.health.Measuring;
 import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SensorOptions;

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import sensornet.sensor.Measuring;
+import sensornet.domain.health.Measuring;
 import sensornet.sensor.TakenReadings;
 import sensornet.sensor.guard.Gate;
 import sensornet.sensor.guard.Ranges;

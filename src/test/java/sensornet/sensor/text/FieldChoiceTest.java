@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FullTier;
-import sensornet.internal.choice.SeenFields;
+import sensornet.domain.choice.SeenFields;
 import sensornet.sensor.source.Reading;
 
 /** Tests which field fills a column across messages and restarts: with {@code map}, with set points, and in lists with labels. */

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import sensornet.sensor.Measuring;
+import sensornet.domain.health.Measuring;
 
 /** Lines as people's devices, programs and files have them, made from public bug reports. */
 class ForeignLinesTest {

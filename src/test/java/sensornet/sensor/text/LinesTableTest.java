@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import sensornet.payload.Payload;
+import sensornet.model.payload.Payload;
 import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.SensorOption;
 import sensornet.sensor.source.SensorOptions;

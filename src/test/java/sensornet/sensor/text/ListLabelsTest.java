@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FullTier;
-import sensornet.internal.choice.FirstChoices;
-import sensornet.logbook.Edit;
+import sensornet.domain.choice.FirstChoices;
+import sensornet.replication.logbook.Edit;
 import sensornet.sensor.source.Reading;
 
 /** Tests how {@code map} and {@code drop} apply to the items of a list, and when its labels raise a doubt. */

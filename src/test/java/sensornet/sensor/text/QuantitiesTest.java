@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import sensornet.sensor.Measuring;
+import sensornet.domain.health.Measuring;
 import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.SensorOption;
 import sensornet.sensor.source.SensorOptions;

@@ -10,9 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.FullTier;
-import sensornet.internal.choice.FirstChoices;
-import sensornet.internal.choice.SeenFields;
-import sensornet.logbook.Edit;
+import sensornet.domain.choice.FirstChoices;
+import sensornet.domain.choice.SeenFields;
+import sensornet.replication.logbook.Edit;
 
 /** Tests what the owner is told when a field takes the place of another one, or when a {@code map} finds no field. */
 @FullTier

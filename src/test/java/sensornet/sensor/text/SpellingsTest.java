@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import sensornet.sensor.Measuring;
+import sensornet.domain.health.Measuring;
 import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.Reading;
 import sensornet.sensor.source.SensorOption;

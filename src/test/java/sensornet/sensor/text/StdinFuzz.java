@@ -16,12 +16,12 @@ import java.util.List;
 import sensornet.model.Identity;
 import sensornet.model.Run;
 import sensornet.model.ViewId;
+import sensornet.replication.store.journal.RowFuzz;
+import sensornet.replication.wire.Codec;
+import sensornet.replication.wire.Message;
+import sensornet.replication.wire.WireException;
 import sensornet.sensor.source.PayloadBuffer;
 import sensornet.sensor.source.SensorIds;
-import sensornet.store.csv.RowFuzz;
-import sensornet.wire.Codec;
-import sensornet.wire.Message;
-import sensornet.wire.WireException;
 
 /**
  * Fuzz target: a stream of a sensor. No bytes end it, and every reading that is taken from it passes the wire and is, as

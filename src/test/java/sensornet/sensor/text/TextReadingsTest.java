@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import sensornet.sensor.Measuring;
+import sensornet.domain.health.Measuring;
 import sensornet.sensor.guard.Spells;
 import sensornet.sensor.source.FormerIds;
 import sensornet.sensor.source.Reading;

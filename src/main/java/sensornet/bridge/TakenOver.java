@@ -1,8 +1,0 @@
-package sensornet.bridge;
-
-/** Kafka lets this bridge write no longer: probably another one has begun to. */
-public final class TakenOver extends TargetFailure {
-    public TakenOver(String message, Throwable cause) {
-        super(message, false, cause);
-    }
-}

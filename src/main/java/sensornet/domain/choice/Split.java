@@ -1,0 +1,74 @@
+package sensornet.domain.choice;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import sensornet.model.payload.Ids;
+import sensornet.replication.logbook.Edit;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.LogbookEvent;
+
+/**
+ * A logbook entry which says that one of two probes that shared an id now has its own.
+ *
+ * @param original the id that both probes had
+ * @param source the source that has left that id
+ * @param keeper the source that keeps it
+ * @param id the new id of {@code source}
+ */
+public record Split(String original, Source source, Source keeper, String id) {
+    public static final String KIND = "split";
+
+    /** Tells two probes apart: by a field of their messages, or by their hosts if {@code field} is empty. */
+    public record Source(String field, String value) {
+        public static Source host(String host) {
+            return new Source("", host);
+        }
+
+        /** Returns a phrase such as "host lab2" or "the probe with mac a4c138". */
+        public String label() {
+            if (field.isEmpty()) {
+                return "host " + value;
+            }
+            return value.isEmpty() ? "the probe without " + field : "the probe with " + field + ' ' + value;
+        }
+
+        String key(String sensor) {
+            return sensor + ' ' + field + '=' + value;
+        }
+    }
+
+    /** Returns the current splits, oldest first. */
+    public static List<Split> all(Logbook logbook) {
+        return logbook.all(KIND).stream().flatMap(event -> of(event).stream()).toList();
+    }
+
+    /** Parses a logbook event. Returns empty if it is not a valid split. */
+    public static Optional<Split> of(LogbookEvent event) {
+        Split split = new Split(event.field("original"), new Source(event.field("field"), event.field("value")),
+                new Source(event.field("keeper_field"), event.field("keeper_value")), event.field("id"));
+        return Ids.isId(split.original) && Ids.isId(split.id) ? Optional.of(split) : Optional.empty();
+    }
+
+    /** Returns the edits that let a renamed host keep the ids that it has taken under its former name. */
+    public static List<Edit> afterRename(Logbook logbook, String former, String current) {
+        return all(logbook).stream().filter(split -> split.source.equals(Source.host(former)))
+                .flatMap(split -> Stream.of(new Split(split.original, Source.host(current), split.keeper, split.id).edit(),
+                        Edit.remove(KIND, split.source.key(split.original)))).toList();
+    }
+
+    Edit edit() {
+        return Edit.put(KIND, source.key(original), Map.of("original", original, "id", id, "field", source.field, "value", source.value,
+                "keeper_field", keeper.field, "keeper_value", keeper.value, Edit.SUMMARY, summary()));
+    }
+
+    String summary() {
+        return "Two probes shared one id: " + outcome();
+    }
+
+    /** Returns a phrase such as "host lab1 keeps freezer, and host lab2 now has freezer-lab2". */
+    public String outcome() {
+        return keeper.label() + " keeps " + original + ", and " + source.label() + " now has " + id;
+    }
+}

@@ -1,0 +1,92 @@
+package sensornet.domain.series;
+
+import java.util.function.IntToLongFunction;
+import java.util.function.LongPredicate;
+
+/**
+ * Keeps a series of dropouts from passing as a device that sends in bursts. {@link Gaps} sees only a pause's neighbours, among which the
+ * two look alike, and the learned silence limit adapts after three similar pauses. A sensor's earlier behaviour tells them apart. Times are
+ * in milliseconds. Not thread-safe.
+ */
+final class Dropouts {
+    /** After this many dropouts within the adapted limit, the sensor is taken to have changed its schedule. */
+    private static final int MAX_TOLERATED = 24;
+    /** Repeated silences can keep the learned limit raised for this long. */
+    private static final long ADAPTED_MS = 24 * 3_600_000L;
+    /** The pauses of a regular interval differ by at most a tenth. */
+    private static final int JITTER_DIVISOR = 10;
+
+    private long steadyMs;
+    private SilenceLimit lastExceeded;
+    private int tolerated;
+    /** The longest pause that a pair's probes can bridge. Their own limits adapt too, so this never grows during a series. */
+    private long pairLimitMs;
+    private long seriesEnd = Long.MIN_VALUE;
+
+    /** Returns the limit for a pause that begins at {@code time}, without any increase that the current series has caused. */
+    SilenceLimit unadapted(long time, SilenceLimit learned) {
+        boolean isInSeries = time <= seriesEnd && tolerated < MAX_TOLERATED;
+        return isInSeries && lastExceeded.millis() < learned.usualMs() ? lastExceeded : learned;
+    }
+
+    /**
+     * Accepts the next pause, and returns whether it is a dropout.
+     *
+     * @param estimate the silence limit at the start of the pause, without the terms of any rule
+     * @param onScheduleMs how long into the pause a probe of a pair stays within its own limit, or 0 if there is no pair
+     * @param pauses this pause and its neighbours, as for {@link Gaps#isGap}
+     */
+    boolean take(long time, SilenceLimit estimate, long onScheduleMs, IntToLongFunction pauses, int before, int after) {
+        long length = pauses.applyAsLong(0);
+        // The first reading has no interval before it, so the one after the pause stands in.
+        SilenceLimit learned = estimate.isKnown() || after == 0 ? estimate : limitOf(pauses.applyAsLong(1));
+        boolean isSilence = length > learned.millis();
+        if (steadyMs <= SilenceLimit.LONG_MS && isSilence && learned.isKnown()) {
+            steadyMs = longestSteadyMs(learned, pauses, after);
+        }
+        if (steadyMs <= SilenceLimit.LONG_MS) {
+            // Unless a sensor reports for longer than a burst lasts, now or later, its long pauses may be its schedule.
+            steadyMs = isSilence ? 0 : steadyMs + length;
+            return false;
+        }
+        if (length <= unadapted(time, learned).millis() || isSlowerInterval(isSilence, pauses, before, after)) {
+            return false;
+        }
+        lastExceeded = isSilence ? learned : lastExceeded;
+        tolerated = isSilence ? 0 : tolerated + 1;
+        // A single silence starts no lasting series, because a new radio sensor has one before its routine gaps are learned.
+        boolean isRepeatedSilence = isSilence && time <= seriesEnd;
+        long nextWithinMs = isRepeatedSilence ? ADAPTED_MS : Math.min(length, SilenceLimit.LONG_MS);
+        pairLimitMs = time <= seriesEnd ? Math.min(pairLimitMs, onScheduleMs) : onScheduleMs;
+        seriesEnd = Math.max(seriesEnd, time + length + nextWithinMs);
+        return length > pairLimitMs;
+    }
+
+    private static SilenceLimit limitOf(long intervalMs) {
+        IntervalEstimator estimator = new IntervalEstimator();
+        estimator.pause(intervalMs, 0);
+        return estimator.limit();
+    }
+
+    /** Returns the longest time after the pause in which the sensor keeps to this limit. */
+    private static long longestSteadyMs(SilenceLimit limit, IntToLongFunction pauses, int after) {
+        long longest = 0;
+        long steady = 0;
+        for (int i = 1; i <= after; i++) {
+            long pause = pauses.applyAsLong(i);
+            steady = pause > limit.millis() ? 0 : steady + pause;
+            longest = Math.max(longest, steady);
+        }
+        return longest;
+    }
+
+    /** A failing sensor that sends stray readings has long pauses too. So an interval must be regular, or be kept for very long. */
+    private static boolean isSlowerInterval(boolean isSilence, IntToLongFunction pauses, int before, int after) {
+        long length = pauses.applyAsLong(0);
+        if (!isSilence && Gaps.runLength(pauses, before, after, pause -> true) >= MAX_TOLERATED) {
+            return true;
+        }
+        LongPredicate isRegular = pause -> Math.abs(pause - length) <= length / JITTER_DIVISOR;
+        return length <= SilenceLimit.LONG_MS && Gaps.runLength(pauses, before, after, isRegular) >= Gaps.SLOW_RUN;
+    }
+}

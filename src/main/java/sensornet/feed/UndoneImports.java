@@ -1,0 +1,54 @@
+package sensornet.feed;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/** A snapshot from the logbook that identifies the rows of all undone imports. Sensors without such rows are omitted. */
+public record UndoneImports(Map<String, List<Rows>> bySensor) {
+    public static final UndoneImports NONE = new UndoneImports(Map.of());
+
+    /**
+     * The rows that one peer process (the origin) recorded for one sensor in one import. Each origin numbers its rows with a counter.
+     *
+     * @param from the start of the rows' time range, in milliseconds since 1970
+     * @param to the end of that range, inclusive
+     * @param after the origin's counter before the first row
+     * @param upTo the origin's counter at the last row, or a greater value
+     * @param position the end of the replicated log before the first row
+     */
+    public record Rows(String importId, long from, long to, String origin, long after, long upTo, String position) {
+        public boolean spans(long millis) {
+            return millis >= from && millis <= to;
+        }
+
+        public boolean took(String rowOrigin, long counter) {
+            return counter > after && counter <= upTo && origin.equals(rowOrigin);
+        }
+    }
+
+    /** Supplies the undone imports to a peer's feed. Thread-safe. */
+    public interface Source {
+        /**
+         * Returns the undone imports, whose rows are already skipped when files are read. It is the same object until an import changes.
+         */
+        UndoneImports now();
+
+        /**
+         * Stops treating rows in the time ranges of these undone imports as imported. Call it only after the feed's listeners were notified
+         * of the undo, or they could mistake the undone rows for measured readings.
+         */
+        default void release(UndoneImports undone) {
+        }
+    }
+
+    public List<Rows> of(String sensor) {
+        return bySensor.getOrDefault(sensor, List.of());
+    }
+
+    /** Returns whether a row was undone. Its time, {@code millis}, is computed only if its origin and counter match an import. */
+    public boolean contains(String sensor, LongSupplier millis, String origin, long counter) {
+        List<Rows> all = bySensor.get(sensor);
+        return all != null && all.stream().anyMatch(rows -> rows.took(origin, counter) && rows.spans(millis.getAsLong()));
+    }
+}

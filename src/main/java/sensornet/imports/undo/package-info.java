@@ -1,8 +1,0 @@
-/**
- * Undoes imports by hiding their rows. Start with {@link sensornet.imports.undo.ImportUndo}.
- *
- * <p>Imported rows carry no flag, their times may coincide with live readings, and a merge changes their sequence numbers. Only a row's
- * origin (the peer process that accepted it) and counter identify it permanently. The logbook therefore records the counter ranges that
- * each import used, and a row's origin and counter are looked up in the journal.
- */
-package sensornet.imports.undo;

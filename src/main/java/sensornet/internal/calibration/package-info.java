@@ -1,2 +1,0 @@
-/** Stores calibration offsets, certificates and due dates in the logbook. Start with {@link Calibration}. */
-package sensornet.internal.calibration;

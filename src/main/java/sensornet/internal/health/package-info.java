@@ -1,5 +1,0 @@
-/**
- * Collects the group's findings, and detects hosts that are running but only partly working. Features only report findings. This package
- * alone decides whether all is well, so every display shows the same verdict. Start with {@link sensornet.internal.health.FindingList}.
- */
-package sensornet.internal.health;

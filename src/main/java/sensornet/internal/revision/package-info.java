@@ -1,2 +1,0 @@
-/** Notifies bridges of undone imports. Start with {@link sensornet.internal.revision.Revision}. */
-package sensornet.internal.revision;

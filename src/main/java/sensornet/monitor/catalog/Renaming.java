@@ -1,0 +1,128 @@
+package sensornet.monitor.catalog;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import sensornet.monitor.alarm.RuleTransfer;
+import sensornet.monitor.alarm.book.AlarmBook;
+import sensornet.monitor.catalog.CatalogDesk.Decision;
+import sensornet.replication.logbook.Edit;
+
+/**
+ * Builds the logbook edits that rename probes, and the response with the side effects.
+ *
+ * @param renamed the ids that the user selected, all of one sensor
+ * @param others the ids that already have the new name
+ * @param fromNow whether the probes have moved to another appliance, so that their past keeps the old name
+ */
+public record Renaming(Catalog catalog, List<String> renamed, List<String> others, String name, boolean fromNow) {
+    /** The field of a name entry that is "true" if the probe's past keeps the old name. */
+    public static final String FROM_NOW = "from-now";
+    /** The field of a name entry that is "true" if the whole sensor was renamed, except the retired probes of a predecessor. */
+    public static final String LEAVES_RETIRED = "leaves-retired";
+
+    /** @param named the ids that get a name entry; besides the renamed ids, this can be an unnamed id that equals the name */
+    Decision put(String text, List<String> named) {
+        Optional<RuleTransfer> rules = rules();
+        return decision(text, named.stream().map(id -> entry(id, rules)).toList(), rules);
+    }
+
+    /** Removes the name of the only renamed probe. */
+    Decision remove() {
+        Edit edit = Edit.remove(Catalog.NAME, name, Map.of(Edit.SUMMARY, name + " is no longer called " + formerName()));
+        return decision("", List.of(edit), rules());
+    }
+
+    /** The names come first, because they hold the only copy of the rules that are removed. */
+    private Decision decision(String text, List<Edit> names, Optional<RuleTransfer> rules) {
+        List<Edit> edits = new ArrayList<>(names);
+        List<String> lines = new ArrayList<>(List.of(text));
+        if (fromNow) {
+            lines.add("Its earlier readings stay with " + formerName() + ".");
+        }
+        rules.ifPresent(transfer -> {
+            edits.addAll(transfer.edits());
+            lines.addAll(transfer.lines());
+        });
+        Stream.concat(retiredNamesakes(), lostInstructions()).forEach(lines::add);
+        return new Decision(String.join("\n", lines), edits);
+    }
+
+    private Optional<RuleTransfer> rules() {
+        Optional<RuleTransfer> rules = catalog.logbook()
+                .map(logbook -> new RuleTransfer(logbook, catalog, catalog.withName(renamed, name), renamed.get(0), others));
+        rules.ifPresent(transfer -> {
+            transfer.moveRules(leavesRetiredProbes(), fromNow);
+            boolean leavesItsSensor = !remaining().isEmpty() && !leavesRetiredProbes();
+            if (leavesItsSensor || renamed.contains(name)) {
+                transfer.restoreRules();
+            }
+        });
+        return rules;
+    }
+
+    private Edit entry(String id, Optional<RuleTransfer> rules) {
+        Map<String, String> fields = new HashMap<>(Map.of(Catalog.NAME, name, Edit.SUMMARY, id + " is called " + name));
+        if (staysRetired(id)) {
+            fields.put(RetiredProbes.RETIRED, "true");
+        }
+        if (!renamed.contains(id)) {
+            return Edit.put(Catalog.NAME, id, fields);
+        }
+        if (fromNow) {
+            fields.putAll(Map.of(FROM_NOW, "true", Edit.SUMMARY, id + " is called " + name + " from now on"));
+        } else if (splitsOffRetiredProbes()) {
+            fields.put(LEAVES_RETIRED, "true");
+        }
+        if (fromNow || joinsFromAnotherSensor(rules)) {
+            fields.put(AlarmBook.MOVED, "true");
+        }
+        rules.map(each -> each.removed(id)).filter(text -> !text.isEmpty()).ifPresent(text -> fields.put(RuleTransfer.REMOVED, text));
+        return Edit.put(Catalog.NAME, id, fields);
+    }
+
+    /** A probe without a name or rule of its own is a replacement. It has been in the appliance for a while, so its readings count. */
+    private boolean joinsFromAnotherSensor(Optional<RuleTransfer> rules) {
+        boolean hadName = !renamed.contains(formerName());
+        boolean joins = !others.stream().allMatch(catalog::isRetired) && !formerName().equals(name);
+        return joins && (hadName || rules.filter(RuleTransfer::isMonitoredApart).isPresent());
+    }
+
+    private String formerName() {
+        return catalog.name(renamed.get(0));
+    }
+
+    /** Returns the probes that keep the former name. */
+    private List<String> remaining() {
+        return catalog.ids(renamed.get(0)).stream().filter(id -> !renamed.contains(id) && !others.contains(id)).toList();
+    }
+
+    private boolean leavesRetiredProbes() {
+        return !remaining().isEmpty() && remaining().stream().allMatch(catalog::isSuperseded);
+    }
+
+    private boolean splitsOffRetiredProbes() {
+        return leavesRetiredProbes() && others.isEmpty() && !fromNow && !renamed.contains(name);
+    }
+
+    /** Returns whether a retired probe stays retired. Naming it puts it back in service, unless its id is merely the new name. */
+    private boolean staysRetired(String id) {
+        return catalog.isRetired(id) && !renamed.contains(id);
+    }
+
+    private Stream<String> retiredNamesakes() {
+        return others.stream().filter(catalog::isRetired).map(id -> "Warning: the probe " + id + " stays retired, and raises no alarm."
+                + " If it still reports, unplug it, or its readings will count in the charts, summaries and reports of " + name + ".");
+    }
+
+    private Stream<String> lostInstructions() {
+        List<String> all = Stream.concat(renamed.stream(), others.stream()).toList();
+        // A sensor that leaves retired probes behind gets a copy of their text; see Separation.
+        String next = catalog.instructions().of(splitsOffRetiredProbes() ? catalog.ids(all.get(0)) : all, name);
+        return all.stream().map(catalog::instruction).flatMap(Optional::stream).distinct().filter(text -> !text.equals(next))
+                .map(text -> "Warning: the \"What to do\" text '" + text + "' no longer applies to " + name + ".");
+    }
+}

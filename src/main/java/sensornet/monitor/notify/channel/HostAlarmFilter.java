@@ -1,0 +1,36 @@
+package sensornet.monitor.notify.channel;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import sensornet.monitor.alarm.notice.Notice;
+
+/** Drops redundant missing-host alarms from a message. They arise because each side of a partition raises its own alarms. */
+final class HostAlarmFilter {
+    private HostAlarmFilter() {
+    }
+
+    static List<Notice> withoutRedundant(List<Notice> notices) {
+        Set<String> unreported = notices.stream().filter(notice -> notice.state() == Notice.State.RAISED).map(Notice::alarm)
+                .collect(Collectors.toSet());
+        List<Notice> ends = notices.stream().filter(notice -> notice.state() == Notice.State.CLEARED).toList();
+        List<Notice> allClears = ends.stream().filter(end -> !unreported.contains(end.alarm())).toList();
+        Set<String> redundant = ends.stream().filter(end -> !end.details().missing().isEmpty() && isRedundant(end, allClears))
+                .map(Notice::alarm).collect(Collectors.toSet());
+        return notices.stream().filter(notice -> !redundant.contains(notice.alarm())).toList();
+    }
+
+    /**
+     * Returns whether an ended missing-host alarm can be omitted. One all-clear is enough for all duplicates of an alarm. An alarm that was
+     * caused by a network outage and never sent is omitted too, since the outage itself is reported.
+     */
+    private static boolean isRedundant(Notice end, List<Notice> allClears) {
+        Optional<Notice> firstOfCopies = allClears.stream()
+                .filter(other -> other.subject().equals(end.subject()) && end.since() < other.details().measured()).findFirst();
+        if (firstOfCopies.isPresent()) {
+            return !firstOfCopies.get().equals(end);
+        }
+        return !end.details().outage().isEmpty() && !allClears.contains(end);
+    }
+}

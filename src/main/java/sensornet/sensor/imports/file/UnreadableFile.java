@@ -1,0 +1,16 @@
+package sensornet.sensor.imports.file;
+
+import java.io.IOException;
+
+/** Thrown if a file cannot be imported. The message is one line, and does not include the file's name. */
+public final class UnreadableFile extends IOException {
+    private static final long serialVersionUID = 1;
+
+    public UnreadableFile(String line) {
+        super(line);
+    }
+
+    public UnreadableFile(String line, Throwable cause) {
+        super(line, cause);
+    }
+}

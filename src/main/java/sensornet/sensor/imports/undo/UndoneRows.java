@@ -1,0 +1,82 @@
+package sensornet.sensor.imports.undo;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import sensornet.feed.JournalViews;
+import sensornet.feed.RowMask;
+import sensornet.feed.UndoneImports;
+import sensornet.replication.journal.Positions;
+import sensornet.replication.logbook.Logbook;
+import sensornet.replication.logbook.LogbookEvent;
+import sensornet.sensor.imports.send.ImportSpan;
+
+/** Follows the logbook to track which sensors have rows from undone imports. Thread-safe. */
+public final class UndoneRows implements Logbook.Listener {
+    private final Logbook logbook;
+    private final Path directory;
+    private final Supplier<JournalViews> views;
+    /** The cached result of {@link #current}, or null if it must be rebuilt. */
+    private UndoneImports undone;
+    private volatile Runnable onChange = () -> { };
+
+    /** The caller must register the new instance as a logbook listener. */
+    public UndoneRows(Logbook logbook, Path directory, Supplier<JournalViews> views) {
+        this.logbook = logbook;
+        this.directory = directory;
+        this.views = views;
+    }
+
+    @Override
+    public void onEvent(LogbookEvent event) {
+        if (event.kind().startsWith(PastImport.KIND)) {
+            changed();
+        }
+    }
+
+    /** Sets the task to run when an import changes in the logbook. The task must not block. */
+    public void onChange(Runnable task) {
+        onChange = task;
+    }
+
+    /** Invalidates the cache. Call it right after changing the logbook, which notifies its listeners asynchronously. */
+    void changed() {
+        synchronized (this) {
+            undone = null;
+        }
+        onChange.run();
+    }
+
+    /** Returns a mask that hides the sensor's undone rows. Use it for a single pass over the rows. */
+    public RowMask of(String sensor) {
+        List<UndoneImports.Rows> all = current().of(sensor);
+        if (all.isEmpty()) {
+            return RowMask.NONE;
+        }
+        Positions positions = new Positions(views.get().marks());
+        return new JournalMask(directory, all.stream().map(rows -> new JournalMask.Hidden(rows, positions.common(rows.position())))
+                .toList());
+    }
+
+    /** Returns the currently undone imports. The same instance is returned until an import changes. */
+    public synchronized UndoneImports current() {
+        if (undone == null) {
+            Map<String, List<UndoneImports.Rows>> found = new HashMap<>();
+            List<PastImport> undoneImports = PastImport.all(logbook).stream().filter(past -> past.undone().isPresent()).toList();
+            for (PastImport past : undoneImports) {
+                for (ImportSpan span : past.spans()) {
+                    for (CounterRange range : past.ranges()) {
+                        UndoneImports.Rows rows = new UndoneImports.Rows(past.id(), span.from(), span.to(), range.origin(), range.after(),
+                                range.upTo(), range.position());
+                        found.computeIfAbsent(span.sensor(), id -> new ArrayList<>()).add(rows);
+                    }
+                }
+            }
+            undone = new UndoneImports(found);
+        }
+        return undone;
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Undoes imports by hiding their rows. Start with {@link ImportUndo}.
+ *
+ * <p>Imported rows carry no flag, their times may coincide with live readings, and a merge changes their sequence numbers. Only a row's
+ * origin (the peer process that accepted it) and counter identify it permanently. The logbook therefore records the counter ranges that
+ * each import used, and a row's origin and counter are looked up in the journal.
+ */
+package sensornet.sensor.imports.undo;

@@ -1,8 +1,0 @@
-/**
- * Implements {@code shared=true}, where several hosts read the same sensor and each reading should be recorded once. Each host decides
- * independently what to submit, and prefers a duplicate to a lost reading.
- *
- * <p>Start with {@link sensornet.shared.PollTurn}, which handles polled sources. {@link sensornet.shared.HeldCopies} handles sources that
- * send by themselves. The classes do no I/O, and are not thread-safe unless noted. Times are milliseconds on this host's monotonic clock.
- */
-package sensornet.shared;

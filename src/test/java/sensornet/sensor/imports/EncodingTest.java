@@ -1,0 +1,107 @@
+package sensornet.sensor.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.OutputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EncodingTest {
+    private static final Charset WINDOWS = Charset.forName("windows-1252");
+    private static final String HEADER = "time,sensor,temp (°F)\n";
+
+    @TempDir
+    Path directory;
+
+    private static String row(String sensor) {
+        return "2025-01-01T00:00Z," + sensor + ",14\n";
+    }
+
+    private Path file(String text, Charset charset) throws Exception {
+        return Files.writeString(directory.resolve("s.csv"), text, charset);
+    }
+
+    private List<String> inUtf8(String text) throws Exception {
+        List<String> lines = lines(file(text, StandardCharsets.UTF_8));
+        assertThat(lines).isNotEmpty();
+        return lines;
+    }
+
+    private static List<String> lines(Path file, String... options) throws Exception {
+        return Imported.of(file, List.of(options)).lines();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"attic", "Küche", "Kühlraum Größe", "Süßwasser", "Jääkaappi", "Estação", "Müller’s Lab – 1", "äöü"})
+    void westernNamesNeedNoOption(String name) throws Exception {
+        List<String> expected = inUtf8(HEADER + row(name));
+        for (String encoding : List.of("windows-1252", "UTF-16", "UTF-16LE", "UTF-16BE")) {
+            assertThat(lines(file(HEADER + row(name), Charset.forName(encoding)))).as(encoding).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void firstUmlautMayComeLate() throws Exception {
+        String text = "time,sensor,temp_c\n" + row("attic").repeat(5_000) + row("Küche");
+        List<String> expected = inUtf8(text);
+        assertThat(lines(file(text, WINDOWS))).isEqualTo(expected);
+    }
+
+    @Test
+    void concatenatedFilesMayUseBothUtf8AndWindows1252() throws Exception {
+        List<String> expected = inUtf8(HEADER + row("Küche") + row("Büro"));
+        Path file = Files.writeString(file(HEADER + row("Küche"), WINDOWS), row("Büro"), StandardOpenOption.APPEND);
+        assertThat(lines(file)).isEqualTo(expected);
+    }
+
+    @Test
+    void noiseFromASerialPortDoesNotRefuseTheFile() throws Exception {
+        List<String> expected = inUtf8(HEADER + row("attic"));
+        assertThat(lines(file("r\u0002\u008d\u00e0\u00fc\u00e4\u00ec\n" + HEADER + row("attic"), StandardCharsets.ISO_8859_1)))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"windows-1251,Холодильник", "Shift_JIS,センサー", "GBK,冷冻室", "windows-1253,Ψυγείο", "IBM850,Küche"})
+    void otherEncodingIsRefusedUntilItIsGiven(String encoding, String name) throws Exception {
+        String text = "time,sensor,temp_c\n" + row(name);
+        List<String> expected = inUtf8(text);
+        Path file = file(text, Charset.forName(encoding));
+        assertThatThrownBy(() -> lines(file)).hasMessageStartingWith("line 2 is not in").hasMessageContaining("--encoding NAME");
+        assertThat(lines(file, "--encoding=" + encoding)).isEqualTo(expected);
+    }
+
+    @Test
+    void givenEncodingWinsAlsoInAnArchive() throws Exception {
+        List<String> expected = inUtf8(HEADER + row("Lednička"));
+        Path file = directory.resolve("s.csv.gz");
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
+            out.write((HEADER + row("Lednička")).getBytes("windows-1250"));
+        }
+        assertThat(lines(file, "--encoding=cp1250")).isEqualTo(expected);
+    }
+
+    @Test
+    void givenEncodingThatDoesNotFitIsRefused() throws Exception {
+        Path file = file(HEADER + row("attic"), WINDOWS);
+        assertThatThrownBy(() -> lines(file, "--encoding=utf8")).hasMessageStartingWith("line 1 is not in UTF-8:");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"klingon", "no name", ""})
+    void unknownEncodingIsRefused(String name) {
+        assertThatThrownBy(() -> lines(directory, "--encoding=" + name))
+                .hasMessage("--encoding " + name + " must be an encoding such as UTF-8 or windows-1251");
+    }
+}
