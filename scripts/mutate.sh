@@ -78,7 +78,7 @@ command -v timeout >/dev/null || fail "timeout is missing: install GNU coreutils
 # Some seconds are left for ending PIT, and for the list.
 deadline=$((MUTATE_SECONDS - 15))
 for path in "${@:2}"; do
-    [[ -e $path ]] || fail "$path does not exist: give it from the project's directory, such as src/main/java/sensornet/order"
+    [[ -e $path ]] || fail "$path does not exist: give it from the project's directory, such as src/main/java/sensornet/replication/order"
 done
 rm -rf "$out"
 mkdir -p "$out/classes"

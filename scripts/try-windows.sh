@@ -160,7 +160,7 @@ step_tests() {
     printf -- '-cp "%s"\n' "$(tr : '\n' <<<"$TEST_CLASSPATH" | sed 's,^/,Z:/,' | paste -sd ';')" >classpath
     (cd "$root" && timeout 1800 wine "$WINDOWS_JAVA" -ea -XX:TieredStopAtLevel=1 "@Z:$work/classpath" \
         org.junit.platform.console.ConsoleLauncher execute --disable-ansi-colors --fail-if-no-tests \
-        -p sensornet.store -m 'sensornet.replication.verify.VerifyTest#aFileThatGetsAColumnWhileItIsReadIsReadOnBehindTheSameRow') \
+        -p sensornet.replication.store -m 'sensornet.replication.verify.VerifyTest#aFileThatGetsAColumnWhileItIsReadIsReadOnBehindTheSameRow') \
         >tests.txt 2>&1 || fail "tests have failed (tests.txt)"
     grep -aE 'tests (successful|skipped|aborted)' tests.txt
 }

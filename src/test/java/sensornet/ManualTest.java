@@ -158,18 +158,19 @@ class ManualTest {
         rules.forEach(rule -> assertDoesNotThrow(() -> RuleParser.parse(rule), rule));
     }
 
-    /** Subpackages belong to their parent, except those of {@code internal}. */
+    /** The page lists the top-level packages, and the subpackages of the three parts. */
     @Test
     void documentedPackagesMatchTheCode() throws IOException {
         Set<String> documented = new TreeSet<>();
-        rows(section("architecture.md", "## Packages")).forEach(row -> documented.addAll(find("`([\\w.]+)`", row.get(0))));
-        assertAgree(inSources("package ", "(?m)^package (?:sensornet\\.)?((?:internal\\.)?\\w+)"), documented);
+        for (String heading : List.of("## Packages", "## The replicated log", "## The sensors", "## The monitor")) {
+            rows(section("internals/architecture.md", heading)).forEach(row -> documented.addAll(find("`([\\w.]+)`", row.get(0))));
+        }
+        assertAgree(inSources("package ", "(?m)^package (?:sensornet\\.)?((?:(?:replication|sensor|monitor)\\.)?\\w+)"), documented);
     }
 
     @Test
     void dashboardModulesNamedInTheArchitectureDocExist() throws IOException {
-        List<String> named = Pattern.compile("`([\\w/]+\\.js)`").matcher(Files.readString(Path.of("docs/internals/architecture.md"))).results()
-                .map(name -> name.group(1)).toList();
+        Set<String> named = find("`([\\w/]+\\.js)`", Files.readString(Path.of("docs/internals/architecture.md")));
         assertTrue(named.contains("app.js"), named::toString);
         assertEquals(List.of(), named.stream().filter(name -> !Files.exists(Path.of("src/main/resources/page", name))).toList());
     }

@@ -1,5 +1,5 @@
 /**
- * Turns the command line, the environment and argument files into one validated {@link sensornet.PeerConfig}. It also sets up logging,
- * defines the exit codes and runs the subcommands. Every error becomes one line on stderr. Start with {@link sensornet.cli.PeerCommand}.
+ * The program's entry point. It starts a peer or runs a subcommand, prints the help, and defines the exit codes. Every error becomes one
+ * line on stderr. Start with {@link PeerCommand}.
  */
 package sensornet.cli;

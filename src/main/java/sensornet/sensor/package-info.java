@@ -12,5 +12,8 @@
  *   guard     (shared)               timeouts, retries, ranges, offsets, and logging of sensor failures
  *   source    (shared)               basic types: readings, sources and their options
  * </pre>
+ *
+ * <p>Readings also arrive through {@code listen} (HTTP devices) and {@code imports} (files). They await commits with {@code submit}.
+ * {@code shared} records a sensor once when several hosts read it.
  */
 package sensornet.sensor;

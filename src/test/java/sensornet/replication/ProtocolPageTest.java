@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** From the page to the class, and back. */
 class ProtocolPageTest {
     private static final Path SOURCES = Path.of("src/main/java/sensornet");
-    private static final Pattern CLASS = Pattern.compile("`([a-z]+/[A-Z]\\w+)`");
+    private static final Pattern CLASS = Pattern.compile("`([a-z/]+/[A-Z]\\w+)`");
 
     @Test
     void eachClassBelowAHeadingOfTheProtocolPageNamesThatHeading() throws IOException {

@@ -34,7 +34,7 @@ class SourceExampleTest {
     @Test
     @Tag("long")
     void theSourceInTheDocsCompilesAndItsLineFitsIntoSources() throws Exception {
-        String page = Files.readString(Path.of("docs", "internals", "architecture.md"));
+        String page = Files.readString(Path.of("docs", "internals", "extending.md"));
         String section = page.substring(page.indexOf("## Adding a sensor source"));
         List<String> code = new ArrayList<>();
         Matcher block = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(section);

@@ -1,2 +1,2 @@
-/** Exports readings as rows and tables for other programs. Start with {@link sensornet.monitor.export.TableExport}. */
+/** Writes a stream of readings in the formats that other programs read. Start with {@link RowFormat}. */
 package sensornet.feed.format;

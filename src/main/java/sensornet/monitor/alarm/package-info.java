@@ -1,16 +1,21 @@
 /**
- * Evaluates alarm rules and keeps the state of alarms. Start with {@link AlarmWatcher}. The engine runs on one thread: it
- * takes readings, logbook events and the time as input, and produces logbook edits. Every member runs it, so that any member can take over.
- * Each part uses only the parts listed after it ("Alarm engine" in docs/internals/architecture.md lists all classes):
+ * The alarm engine. Start with {@link AlarmWatcher}. The engine runs on one thread: it takes readings, logbook events and the time as
+ * input, and produces logbook edits. Every member runs it, so that any member can take over. It builds on the subpackages {@code book},
+ * {@code judge}, {@code notice} and {@code rule}.
+ *
+ * <p>The engine's own parts share much state, so they are one package. Each part uses only the parts listed after it:
  *
  * <ul>
- * <li>entry: evaluation steps and user requests ({@code AlarmWatcher}, {@code AlarmDesk})
- * <li>life: raising, reminding and clearing ({@code Decisions})
- * <li>hosts and silence, then values: checks for outages and excursions ({@code SilenceCheck}, {@code ValueCheck})
- * <li>series: the monitored readings ({@code WatchList})
- * <li>book: alarm state in the logbook ({@code AlarmBook})
- * <li>judge: evaluation of one rule on one series ({@code Judge})
- * <li>rules and terms: types for rules, alarms and messages ({@code Rule}, {@code Alarm}, {@code Notice})
+ * <li>Evaluation steps and user requests: AlarmWatcher, AlarmThread, AlarmLock, AlarmDesk, RuleChanges, PatternSplit, SnoozeChanges,
+ *     Coverage, CoverageWarnings, RuleAdvice, RuleSubjects, SensorRetirement, RuleTransfer, RuleTrial, LimitSearch
+ * <li>Raising, reminding and clearing: DecisionStages, Decisions, DefrostEnds, DefrostProgress, PairChanges, SilenceBatching,
+ *     StandbyWatcher, RuleEdit, BoardBuilder, SensorStates, AlarmFindings
+ * <li>Checks for silence and outages: HostPresence, SilenceCheck, RestartWait, HostCheck, RecordingCheck, OutageCheck, OutageFinder,
+ *     OutageHold, AllClear, PartitionRecovery, OwnHost, FormerHostName
+ * <li>Checks for excursions: Assessment, Flapping, ValueCheck, Breach, AlarmReraising, Recovery, PairThaw, PairMessageText, LateCheck,
+ *     ReportedExcursions
+ * <li>The monitored readings: WatchList, RuleIndex, WatchedSensor, WatchedId, WatchedSeries, SeriesJudges, SeriesReader, SpansToRecheck,
+ *     MisdatedUpload, MisdatedRows, Arrivals, RepeatedRows, Worsening, RangeHistory
  * </ul>
  */
 package sensornet.monitor.alarm;

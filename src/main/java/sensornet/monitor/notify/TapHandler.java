@@ -53,7 +53,8 @@ final class TapHandler {
     /**
      * Handles one button tap. Any thread may call this.
      *
-     * @throws sensornet.replication.logbook.LogbookFullException if the logbook is full; listening then fails, and the service redelivers the tap
+     * @throws sensornet.replication.logbook.LogbookFullException if the logbook is full; listening then fails, and the service
+     *         redelivers the tap
      */
     void tapped(ChannelSpec channel, ChannelTraits traits, ButtonTap tap) {
         String by = tap.device().isEmpty() ? channel.id() : tap.device() + " (" + channel.id() + ")";

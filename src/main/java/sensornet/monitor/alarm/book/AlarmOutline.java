@@ -15,8 +15,8 @@ import sensornet.replication.logbook.Past;
  * @param source null for the removal of a snooze, and for a snooze that is not about a single alarm
  * @param to the time of the newest reading; both this and {@code from} are on the sensor's clock
  */
-public record AlarmOutline(String kind, boolean isPut, long timeMs, String id, Alarm.Source source, long since, long lastedMs, long from, long to,
-        double worst) {
+public record AlarmOutline(String kind, boolean isPut, long timeMs, String id, Alarm.Source source, long since, long lastedMs, long from,
+        long to, double worst) {
     /** The index that all queries for past alarms share, so that it is built only once. */
     public static final Past.Index<AlarmOutline> INDEX = new Past.Index<>(
             Set.of(AlarmBook.RAISED, AlarmBook.ACK, AlarmBook.CLEARED, AlarmBook.SNOOZE),

@@ -1,2 +1,2 @@
-/** Buffers and views of files that the other parts of the store share. Start with {@link FileView}. */
+/** The interface to the files that the simulation replaces, with shared buffers and views. Start with {@link Disk}. */
 package sensornet.replication.store.disk;

@@ -1,2 +1,2 @@
-/** Expires old readings from the CSV files, and archives them. Start with {@code CsvTrim}. */
+/** Decides which readings have expired, even if a clock is wrong. Start with {@link AgeSearch}. */
 package sensornet.replication.store.retention;
