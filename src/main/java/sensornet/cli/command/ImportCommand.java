@@ -213,7 +213,8 @@ public final class ImportCommand implements Subcommand {
                 options = options.with(ImportOptions.SENSOR, names.id(line.matchedOptionValue(ImportOptions.SENSOR, "")));
             }
             for (String name : List.of(ImportOptions.ZONE, ImportOptions.UNIT, ImportOptions.DECIMAL, ImportOptions.LONE_DASH,
-                    ImportOptions.SHEET, ImportOptions.HEADER, ImportOptions.SEPARATOR, ImportOptions.ENCODING, ImportOptions.FORCED_ZONE)) {
+                    ImportOptions.SHEET, ImportOptions.HEADER, ImportOptions.SEPARATOR, ImportOptions.ENCODING,
+                    ImportOptions.FORCED_ZONE)) {
                 options = line.hasMatchedOption(name) ? options.with(name, line.matchedOptionValue(name, "")) : options;
             }
             for (String name : List.of(ImportOptions.MAP, ImportOptions.NO_VALUE, ImportOptions.FACTOR)) {
