@@ -5,11 +5,11 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import sensornet.base.file.FileChanges;
+import sensornet.base.file.FileMode;
 
 /**
  * The contents of the file {@code change-token} in a peer's directory, one line per component. Anyone who can read the file may make
@@ -58,9 +58,7 @@ public record ChangeAccess(String token, String page, String group, int broadcas
         Path next = directory.resolve(FILE + ".new");
         FileChanges.PATIENT.delete(next);
         try {
-            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                Files.createFile(next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
-            }
+            Files.createFile(next, FileMode.of(next, "rw-r-----"));
             Files.writeString(next, String.join("\n", token, page, group, Integer.toString(broadcastPort), viewToken, ""),
                     StandardCharsets.US_ASCII);
             FileChanges.PATIENT.replace(next, directory.resolve(FILE));

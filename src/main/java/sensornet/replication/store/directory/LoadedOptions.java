@@ -8,7 +8,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import sensornet.base.file.FileChanges;
+import sensornet.base.file.FileMode;
 import sensornet.replication.store.disk.SideFile;
 import sensornet.tls.SecretFiles;
 
@@ -70,8 +70,7 @@ public final class LoadedOptions {
             return;
         }
         // A member of the group must be able to back up the whole directory.
-        Path next = Files.createTempFile(directory, NAME, SideFile.TEMP,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
+        Path next = Files.createTempFile(directory, NAME, SideFile.TEMP, FileMode.of(directory, "rw-r-----"));
         try (OutputStream out = Files.newOutputStream(next)) {
             if (!SecretFiles.isOpenToOthers(next)) { // Some file systems, such as FAT, ignore permissions.
                 hashes.store(out, null);

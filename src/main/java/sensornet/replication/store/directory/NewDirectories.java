@@ -5,9 +5,9 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import sensornet.base.file.FileMode;
 
 /** Remembers which directories a start has to make for one path, so that it can remove them if it fails. */
 public final class NewDirectories {
@@ -31,8 +31,8 @@ public final class NewDirectories {
     /** Creates the missing directories with mode 750, if the file system has modes. Existing ones keep their mode. */
     public static void createPrivate(Path path) {
         try {
-            create(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---")));
-        } catch (IOException | UnsupportedOperationException e) {
+            create(path, FileMode.of(path, "rwxr-x---"));
+        } catch (IOException e) {
             // The code that uses the directory creates it too, and reports a failure with the right advice.
         }
     }
