@@ -1,15 +1,15 @@
 package sensornet.base.json;
 
-import java.io.StringWriter;
 import org.apache.commons.io.function.IORunnable;
 import org.apache.commons.io.function.Uncheck;
+import org.apache.commons.io.output.StringBuilderWriter;
 
 /**
  * Writes JSON with Gson into a buffer, in the order of the calls. The result is a complete value only if every {@code begin} has its
  * {@code end}. Not thread-safe.
  */
 public final class JsonWriter {
-    private final StringWriter buffer = new StringWriter();
+    private final Buffer buffer = new Buffer();
     private final com.google.gson.stream.JsonWriter out = new com.google.gson.stream.JsonWriter(buffer);
 
     public JsonWriter beginObject() {
@@ -77,5 +77,20 @@ public final class JsonWriter {
     public String toString() {
         // No string may end a script element that contains it. Gson's HTML mode would also escape the = and & of every link.
         return buffer.toString().replace("<", "\\u003c");
+    }
+
+    /** Gson writes in tiny pieces, and the inherited methods would take a lock for each of them. */
+    private static final class Buffer extends StringBuilderWriter {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public void write(int c) {
+            getBuilder().append((char) c);
+        }
+
+        @Override
+        public void write(String text, int offset, int length) {
+            getBuilder().append(text, offset, offset + length);
+        }
     }
 }
