@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -65,11 +66,18 @@ class EncodingTest {
         assertThat(lines(file)).isEqualTo(expected);
     }
 
-    @Test
-    void noiseFromASerialPortDoesNotRefuseTheFile() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"r\u0002 \u008d\u00e0\u00fc\u00e4\u00ec", "\u00fe\u00fe\u00f8\u00e0\u0080", "l|\u008fb", "········"})
+    void noiseFromASerialPortOrARowOfDotsDoesNotRefuseTheFile(String noise) throws Exception {
         List<String> expected = inUtf8(HEADER + row("attic"));
-        assertThat(lines(file("r\u0002\u008d\u00e0\u00fc\u00e4\u00ec\n" + HEADER + row("attic"), StandardCharsets.ISO_8859_1)))
-                .isEqualTo(expected);
+        assertThat(lines(file(noise + "\n" + HEADER + row("attic"), StandardCharsets.ISO_8859_1))).isEqualTo(expected);
+    }
+
+    @Test
+    void utf8FileThatIsCutOffWithinACharacterKeepsItsRows() throws Exception {
+        List<String> expected = inUtf8(HEADER + row("冷冻室"));
+        byte[] whole = (HEADER + row("冷冻室") + "2025-01-01T00:01Z,冷冻").getBytes(StandardCharsets.UTF_8);
+        assertThat(lines(Files.write(directory.resolve("s.csv"), Arrays.copyOf(whole, whole.length - 1)))).isEqualTo(expected);
     }
 
     @ParameterizedTest

@@ -31,8 +31,11 @@ final class TextFile {
      * with two accents in a row for Cyrillic or Hebrew.
      */
     private static final Pattern FOREIGN = Pattern.compile("[\\x80-\\xfe]{4}|[\\x81\\x8d\\x8f\\x90\\x9d]");
-    /** Matches a control character. A line that has one is noise from a serial port, and says nothing about the encoding. */
-    private static final Pattern NOISE = Pattern.compile("[\\x00-\\x08\\x0e-\\x1f]");
+    /**
+     * Matches a line that says nothing about the encoding, such as noise from a serial port or a row of dots. It has a control character,
+     * or lacks the separators and quotes that every row and header has.
+     */
+    private static final Pattern NOISE = Pattern.compile("[\\x00-\\x08\\x0e-\\x1f]|^[^,;:\\t \"]*+$");
     private static final int HEAD = 512;
     private static final int SAMPLE_LINES = 1_000;
     private static final int SAMPLE_CHARS = 512 << 10;
@@ -137,15 +140,15 @@ final class TextFile {
         }
     }
 
-    /** The detector names UTF-8 for a line that is cut off within a character. */
     private static boolean isSupported(byte[] line) throws IOException {
-        String name = UniversalDetector.detectCharset(new ByteArrayInputStream(line));
-        return Constants.CHARSET_WINDOWS_1252.equals(name) || Constants.CHARSET_UTF_8.equals(name);
+        String utf8 = new String(line, StandardCharsets.UTF_8);
+        boolean isCutOffUtf8 = utf8.indexOf('\ufffd') == utf8.length() - 1;
+        return isCutOffUtf8 || Constants.CHARSET_WINDOWS_1252.equals(UniversalDetector.detectCharset(new ByteArrayInputStream(line)));
     }
 
     private static UnreadableFile wrongEncoding(long line, String expected) {
         return new UnreadableFile("line " + line + " is not in " + expected
-                + ": give the file's encoding with --encoding NAME, such as windows-1251 or Shift_JIS");
+                + ": give the file's encoding with --encoding NAME, such as ISO-8859-1, windows-1251 or Shift_JIS");
     }
 
     private static boolean isPlain(char c) {
@@ -183,8 +186,11 @@ final class TextFile {
         int peek() throws IOException {
             while (!decoded.hasRemaining() && fill() && !isPlain(buffer[at])) {
                 StringBuilder run = new StringBuilder(); // A JSON file may be one long line, so decode only to the end of the string.
-                while (fill() && "\"\r\n".indexOf(buffer[at]) < 0 && run.length() < FileLimits.LINE) {
-                    run.append(buffer[at++]);
+                while (fill() && "\r\n".indexOf(buffer[at]) < 0 && run.length() < FileLimits.LINE) {
+                    run.append(buffer[at]);
+                    if (buffer[at++] == '"') {
+                        break;
+                    }
                 }
                 decoded = CharBuffer.wrap(decode(run.toString(), number));
             }
