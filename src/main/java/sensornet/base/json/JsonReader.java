@@ -34,13 +34,13 @@ public final class JsonReader {
         void other(String name, Object value);
     }
 
-    private final TrackedReader source;
+    private final GsonInput source;
     private final com.google.gson.stream.JsonReader in;
     private final Function<String, Object> numbers;
     private final boolean isTolerant;
 
     private JsonReader(IOIntSupplier text, Function<String, Object> numbers, boolean isTolerant) {
-        this.source = new TrackedReader(text);
+        this.source = new GsonInput(text);
         this.in = new com.google.gson.stream.JsonReader(source);
         this.numbers = numbers;
         this.isTolerant = isTolerant;
@@ -54,8 +54,8 @@ public final class JsonReader {
     }
 
     /**
-     * Reads the output of other programs, which is less strict. They print {@code nan} or {@code None} in the place of a number. They
-     * also print a name twice; the second one becomes {@code name 2}.
+     * Reads the output of other programs, which is less strict. They print {@code nan}, {@code N/A} or nothing in the place of a
+     * number. They also print a name twice; the second one becomes {@code name 2}.
      *
      * @param numbers makes a value from the text of a number, or from the word in its place
      */
@@ -163,7 +163,7 @@ public final class JsonReader {
         in.endArray();
     }
 
-    /** Is lenient only where a value begins. Elsewhere Gson would accept damaged names, and skip the rest of a line as a comment. */
+    /** Is lenient only where a value begins. Elsewhere Gson would accept damaged names and strings. */
     private JsonToken peekAtValue() throws IOException {
         in.setStrictness(isTolerant ? Strictness.LENIENT : Strictness.STRICT);
         JsonToken token = in.peek();
@@ -173,53 +173,16 @@ public final class JsonReader {
 
     private Object stringOrNumber() throws IOException {
         String text = in.nextString();
-        if (source.last == '"') {
+        if (source.endedWithQuote()) {
             return text;
         }
         if (text.indexOf('"') >= 0) {
             throw bad("a stray quote");
         }
-        return numbers.apply(text);
+        return numbers.apply(GsonInput.unmasked(text));
     }
 
     private IllegalArgumentException bad(String what) {
-        return new IllegalArgumentException("no JSON: " + what + " near character " + source.count);
-    }
-
-    /** Keeps Gson from reading ahead, because Gson reports neither its position nor whether a string had quotes. */
-    private static final class TrackedReader extends Reader {
-        private final IOIntSupplier text;
-        private long count;
-        private int last;
-
-        TrackedReader(IOIntSupplier text) {
-            this.text = text;
-        }
-
-        @Override
-        public int read(char[] buffer, int offset, int length) throws IOException {
-            int n = 0;
-            do {
-                last = text.getAsInt();
-                if (last < 0) {
-                    break;
-                }
-                buffer[offset + n++] = (char) last;
-            } while (n < length && !endsPiece(last));
-            count += n;
-            return n == 0 ? -1 : n;
-        }
-
-        private static boolean endsPiece(int c) {
-            return switch (c) {
-                case '"', ',', '{', '}', ']' -> true;
-                default -> false;
-            };
-        }
-
-        @Override
-        public void close() {
-            // The caller owns the text.
-        }
+        return new IllegalArgumentException("no JSON: " + what + " near character " + source.count());
     }
 }

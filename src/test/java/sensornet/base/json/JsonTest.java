@@ -65,9 +65,19 @@ class JsonTest {
     }
 
     @Test
+    void anyWordOrNothingForAFailedProbeKeepsTheOtherValues() {
+        for (String word : List.of("N/A", "#N/A", "-1.#IND00", "err=2", "21;5", "a\\b", "'x'", "")) {
+            String text = "{\"a\":" + word + ",\"s\":\"\\\":,/\\\\\",\"t\":4.5,\"z\": " + word + " }";
+            assertEquals(Map.of("a", List.of(word), "s", "\":,/\\", "t", List.of("4.5"), "z", List.of(word)),
+                    JsonReader.read(text, List::of));
+            assertThrows(IllegalArgumentException.class, () -> JsonReader.read(text), text);
+        }
+    }
+
+    @Test
     void damagedOutputOfADeviceIsRefusedInOneLine() {
-        for (String bad : List.of("{\"t\":21", "{\"t\":21,5}", "{\"t\":21,hum\":40}", "{\"t\":2;\"h\":4}", "{\"t\":2/*1,\"h\":4*/}",
-                "{\"t\":2#1\n}", "{\"t\":21} # 5", "{t:21}", "{\"id\":12\",\"t\":4}", "{\"t\":2{\"t\":21}", "{\"t\":2 1}",
+        for (String bad : List.of("{\"t\":21", "{\"t\":21,5}", "{\"t\":21,hum\":40}", "{\"t\":2;\"h\":4}", "{\"t\":/* 1 */2}",
+                "{\"t\"=2}", "{\"t\":21} # 5", "{t:21}", "{\"id\":12\",\"t\":4}", "{\"t\":2{\"t\":21}", "{\"t\":2 1}",
                 "{\"t\":1}{\"t\":2}", "{\"t\":1,\"t\":2,\"t\":3}", "[".repeat(65) + "]".repeat(65))) {
             String message = assertThrows(IllegalArgumentException.class, () -> JsonReader.read(bad, word -> word), bad).getMessage();
             assertEquals(true, message.matches("no JSON: [a-z ]+ near character \\d+"), message);

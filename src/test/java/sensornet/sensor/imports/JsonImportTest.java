@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JsonImportTest {
     private static final String ROW = "{\"time\":\"2025-01-01T00:00Z\",\"temp\":14}";
     private static final String LATER_ROW = "{\"time\":\"2025-01-01T00:02Z\",\"temp\":15}";
-    private static final String DAMAGED_ROW = "{\"time\":\"2025-01-01T00:01Z\",\"hum\":,\"min\":" + ROW.replace("14", "3") + "}";
+    private static final String DAMAGED_ROW = "{\"time\":\"2025-01-01T00:01Z\",\"hum\":4 0,\"min\":" + ROW.replace("14", "3") + "}";
     private static final String CELSIUS = "s|2025-01-01T00:00:00Z|14||";
     private static final String LATER_CELSIUS = "s|2025-01-01T00:02:00Z|15||";
     private static final String FROM_FAHRENHEIT = "s|2025-01-01T00:00:00Z|-10.00||";
@@ -68,6 +68,20 @@ class JsonImportTest {
     }
 
     @Test
+    void rowWithAFailedProbeKeepsItsOtherValues() throws Exception {
+        String rows = ROW.replace("}", ",\"hum\":N/A}") + "," + LATER_ROW.replace("}", ",\"hum\":}");
+        for (String text : List.of("[" + rows + "]", "{\"rows\": [" + rows + "]}", rows.replace("},", "}\n"))) {
+            assertThat(lines(text)).containsExactly(CELSIUS, LATER_CELSIUS);
+        }
+    }
+
+    @Test
+    void nameInAnotherEncodingIsRefused() {
+        assertThatThrownBy(() -> lines("[" + ROW.replace("}", ",\"sensor\":\"Холодильник\"}") + "]", "windows-1251"))
+                .hasMessageContaining("--encoding NAME");
+    }
+
+    @Test
     void damageInsideAWrappedArrayIsRefusedWithItsLine() {
         assertThatThrownBy(() -> lines("{\"unit\": \"C\",\n\"rows\": [\n" + ROW + ",\n" + DAMAGED_ROW + ",\n" + LATER_ROW + "]}"))
                 .hasMessage("the JSON in line 4 is not valid: correct it, or export the file again");
@@ -75,7 +89,7 @@ class JsonImportTest {
 
     @Test
     void damageBeforeTheUnitIsRefusedAndNotTakenForTheEndOfTheFile() {
-        assertThatThrownBy(() -> lines("{\"rows\": [" + ROW + ", {\"hum\":}], \"unit\": \"°F\"}")).hasMessageContaining("not valid");
+        assertThatThrownBy(() -> lines("{\"rows\": [" + ROW + ", {\"hum\":4 0}], \"unit\": \"°F\"}")).hasMessageContaining("not valid");
     }
 
     @Test

@@ -148,7 +148,7 @@ class QuantitiesTest {
 
     @Test
     void whatAProgramPrintsForNoValueTakesOnlyItself() throws Exception {
-        assertEquals(List.of("own||40||a=1|b=+2"), taken("{\"temperature\":None,\"humidity\":40,\"pressure\":nan,\"a\":1,\"b\":+2,\"c\":-,\"d\":ovf}"));
+        assertEquals(List.of("own||40||a=1|b=+2"), taken("{\"temperature\":None,\"humidity\":40,\"pressure\":,\"a\":1,\"b\":+2,\"c\":-,\"d\":ovf}"));
         assertEquals(List.of("own|20.5|||temperature_c_2=20.6"), taken("{\"temperature_C\":20.5,\"temperature_C\":20.6}"), "a name that comes twice");
     }
 
