@@ -82,6 +82,15 @@ class JsonImportTest {
     }
 
     @Test
+    void skippedRowIsNamedByItsFirstLine() throws Exception {
+        String rows = "[\n" + (ROW + ",").repeat(20) + "\n{\"time\":\"never\",\n\"temp\":1},\n" + LATER_ROW + "]";
+        for (String text : List.of(rows, "{\"rows\": " + rows + "}")) {
+            Imported imported = Imported.of(Files.writeString(directory.resolve("s.json"), text), List.of());
+            assertThat(imported.plans().getFirst().notes()).anySatisfy(note -> assertThat(note).contains("line 3"));
+        }
+    }
+
+    @Test
     void damageInsideAWrappedArrayIsRefusedWithItsLine() {
         assertThatThrownBy(() -> lines("{\"unit\": \"C\",\n\"rows\": [\n" + ROW + ",\n" + DAMAGED_ROW + ",\n" + LATER_ROW + "]}"))
                 .hasMessage("the JSON in line 4 is not valid: correct it, or export the file again");

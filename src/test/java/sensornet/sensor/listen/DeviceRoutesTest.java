@@ -116,7 +116,8 @@ class DeviceRoutesTest {
         for (String target : List.of("/in/a", "/in/a?temp=warm", "/in/a?temp=1&temp=2", "/in/..%2Fx?temp=1", "/in/a/b?temp=1")) {
             assertStatus(400, rig.get(target));
         }
-        for (String body : List.of("{\"temp\":21", "[{\"temp\":1},{\"temp\":2}", "[{\"temp\":1},5]", "{}", "hello")) {
+        for (String body : List.of("{\"temp\":21", "[{\"temp\":1},{\"temp\":2}", "[{\"temp\":1},5]", "{}", "hello",
+                "[{\"temp\":1}][{\"temp\":2}]")) {
             assertStatus(400, rig.post("/in/a", body));
         }
         assertStatus(400, rig.post("/in/a?hum=4", "{\"temp\":1}"));

@@ -59,12 +59,13 @@ class RequestCharsetTest {
     void encodingOptionKeepsTheIdsOfLatin1AndUtf8Devices() throws IOException {
         try (ListenerRig rig = new ListenerRig(dir, new MemoryRecord(), null, "encoding=ISO-8859-1")) {
             rig.post("/in", KITCHEN.getBytes(ISO_8859_1), "Content-Type: application/json; charset=utf-8");
+            rig.post("/in", KITCHEN.getBytes(ISO_8859_1), "Content-Type: text/plain; charset=us-ascii");
             rig.post("/in", KITCHEN);
             for (String name : List.of("K%FCche", "K%C3%BCche", "Küche")) {
                 rig.get("/in?temp=1&name=" + name);
             }
             rig.raw("GET /in?temp=1&name=Küche HTTP/1.1\r\n\r\n".getBytes(ISO_8859_1));
-            assertThat(rig.rows()).hasSize(6).containsOnly(KITCHEN_ROW);
+            assertThat(rig.rows()).hasSize(7).containsOnly(KITCHEN_ROW);
         }
     }
 
