@@ -118,10 +118,11 @@ class ReportEdgesTest {
         assertEquals(0, minutesWithoutData(JUNE, "f-one"));
     }
 
-    @Test
-    void slowProbeOfAPairLeavesNoGapsAfterTheFastProbeHasFailed() throws IOException, UsageException {
+    @ParameterizedTest
+    @ValueSource(ints = {HOUR, 30 * DAY})
+    void slowProbeOfAPairLeavesNoGapsWhileTheFastProbeIsSilent(int lostReadings) throws IOException, UsageException {
         List.of("fast", "slow").forEach(id -> record.change(BEFORE, "anna", Edit.put("name", id, Map.of("name", "f1"))));
-        probe("fast", i -> i < 3 * DAY ? "-20" : null);
+        probe("fast", i -> i >= 3 * DAY && i < 3 * DAY + lostReadings ? null : "-20");
         record.add("slow", "2025-05-31T00:02:30Z", Duration.ofHours(2), 32 * 12, i -> "-20");
         assertEquals(0, minutesWithoutData(JUNE, "f1"));
     }
