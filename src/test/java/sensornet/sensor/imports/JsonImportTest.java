@@ -38,6 +38,17 @@ class JsonImportTest {
     }
 
     @Test
+    void unitInACommentAboveTheRowsIsApplied() throws Exception {
+        assertThat(lines("// \"unit\": \"F\"\n[" + ROW + "]")).containsExactly(FROM_FAHRENHEIT);
+    }
+
+    @Test
+    void braceInAStringOfADamagedRowCostsNoLaterRow() throws Exception {
+        String damaged = DAMAGED_ROW.replace("\"hum\"", "\"note\":\"\\\"{\",\"hum\"");
+        assertThat(lines("[" + ROW + "," + damaged + "," + LATER_ROW + "]")).containsExactly(CELSIUS, LATER_CELSIUS);
+    }
+
+    @Test
     void escapedTitlesAndNamesGiveTheSameRowsAsPlainOnes() throws Exception {
         String plain = """
                 {"channel": {"field1": "🌡 Temp (°F)"}, "feeds": [{"time": "2025-01-01T00:00Z", "sensor": "Küche🌡", "field1": 14}]}""";

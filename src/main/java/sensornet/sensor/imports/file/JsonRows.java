@@ -16,6 +16,7 @@ final class JsonRows {
     private static final Pattern START = Pattern.compile(COMMENT + "*+\\s*+(?:\\[\\s*+){0,2}\\{\\s*+[\"}]");
     private static final Pattern LIST_OF_TIMES = Pattern.compile("(?i)\"(?:time|timestamp|date)s?\"\\s*+:\\s*+\\[\\s*+\"?\\d{4}[-\\d]");
     private static final Pattern LIST_OF_OBJECTS = Pattern.compile("\\[\\s*\\{");
+    private static final Pattern MEMBER = Pattern.compile("\"([^\"]++)\"\\s*+:\\s*+\"?([^\"\\r\\n,]++)");
     private static final int HEAD = 512;
     private static final int MAX_REMARKS = 5_000;
     private static final int MAX_REMARK_LENGTH = 80;
@@ -46,7 +47,10 @@ final class JsonRows {
     }
 
     Sheet read() throws IOException {
-        String head = head(text, FileLimits.LINE).replaceFirst('^' + COMMENT + "{0,50}+\\s*+", "");
+        String start = head(text, FileLimits.LINE);
+        String head = start.replaceFirst('^' + COMMENT + "{0,50}+\\s*+", "");
+        String comments = start.substring(0, start.length() - head.length());
+        MEMBER.matcher(comments).results().forEach(member -> remark(member.group(1), member.group(2)));
         List<String> lines = head.lines().filter(each -> !each.isBlank()).limit(2).map(String::strip).toList();
         boolean isLines = lines.size() == 2 && lines.stream().allMatch(each -> each.startsWith("{")) && !opensList(lines, head);
         if (!isLines && LIST_OF_TIMES.matcher(head).find() && !LIST_OF_OBJECTS.matcher(head).find()) {
@@ -124,6 +128,17 @@ final class JsonRows {
         }
     }
 
+    private void remark(String name, String value) {
+        if (isRemark(name) && isRemark(value) && remarks.size() < MAX_REMARKS) {
+            metadata.put(name, value);
+            remarks.add(name + ": " + value);
+        }
+    }
+
+    private static boolean isRemark(String part) {
+        return !part.isEmpty() && part.length() <= MAX_REMARK_LENGTH;
+    }
+
     /** Adds a row. Anything but an object becomes a row without cells, so that it is still counted. */
     private void add(long line, Object object) throws IOException {
         Map<String, String> values = new LinkedHashMap<>();
@@ -146,6 +161,8 @@ final class JsonRows {
         private int length;
         /** The number of open braces, which shows where a damaged object ends. */
         private int depth;
+        private boolean isInString;
+        private boolean isEscaped;
 
         Pass(TextFile.Cursor cursor) {
             this.cursor = cursor;
@@ -168,6 +185,7 @@ final class JsonRows {
         /** Returns the next object, or skips it and returns null if it is damaged or cut off. */
         Object object() throws IOException {
             depth = 0;
+            isInString = false;
             try {
                 return JsonReader.next(this::read);
             } catch (IllegalArgumentException e) {
@@ -188,14 +206,9 @@ final class JsonRows {
         @Override
         public void other(String name, Object value) {
             restartLimit();
-            if (value instanceof String remark && isRemark(name) && isRemark(remark) && remarks.size() < MAX_REMARKS) {
-                metadata.put(name, remark);
-                remarks.add(name + ": " + remark);
+            if (value instanceof String string) {
+                remark(name, string);
             }
-        }
-
-        private static boolean isRemark(String part) {
-            return !part.isEmpty() && part.length() <= MAX_REMARK_LENGTH;
         }
 
         int read() throws IOException {
@@ -204,8 +217,11 @@ final class JsonRows {
                         + " characters: export one object for each reading");
             }
             int c = cursor.read();
-            depth += c == '{' ? 1 : 0;
-            depth -= c == '}' ? 1 : 0;
+            isInString ^= c == '"' && !isEscaped;
+            isInString &= c != '\n'; // A damaged row may lack its closing quote.
+            isEscaped = isInString && c == '\\' && !isEscaped;
+            depth += c == '{' && !isInString ? 1 : 0;
+            depth -= c == '}' && !isInString ? 1 : 0;
             return c;
         }
     }
