@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Chaos test of real peers, from a seed: hosts in network namespaces, bad links, kills, pauses, full disks, wrong clocks.
-# At the end it checks every guarantee. Needs root and iproute2; libfaketime for the clocks. See docs/internals/evidence.md.
+# At the end it checks every guarantee. Needs root and iproute2; a C compiler for the clocks. See docs/internals/evidence.md.
 #   scripts/chaos.sh --minutes M --seed S [--mode default|quorum] [--rate READINGS_A_SECOND_AT_EACH_HOST] [--keep-for SECONDS] [--tls]
 # Exit code 0: all guarantees held. 1: one did not; the report says which, and where the logs are. 2: it cannot run here.
 set -eu

@@ -22,7 +22,7 @@ fail() {
 fetch() {
     if [[ -z ${WINDOWS_JAVA:-} ]]; then
         export WINDOWS_JAVA=$cache/jdk/Library/lib/jvm/bin/java.exe
-        # This may need a later Wine than 8, under which Java 21 already crashes.
+        # Use Wine 10 or later, because Java 21 already crashes under Wine 8.
         [[ -f $WINDOWS_JAVA ]] || micromamba create -q -y -p "$cache/jdk" --platform win-64 -c conda-forge openjdk=25
     fi
     if [[ $steps == *tests* && -z ${TEST_CLASSPATH:-} ]]; then
