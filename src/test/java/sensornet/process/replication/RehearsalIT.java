@@ -18,7 +18,7 @@ import sensornet.process.Peers;
 
 class RehearsalIT {
     private static final long JOIN_TIMEOUT_MS = 10_000;
-    private static final Pattern WARM_UP = Pattern.compile("\\[(\\d+)ms *] sensornet\\.protocol\\.Rehearsal\\$Stage ");
+    private static final Pattern WARM_UP = Pattern.compile("\\[(\\d+)ms *] sensornet\\.replication\\.Rehearsal\\$Stage ");
 
     @RegisterExtension
     final Peers peers = new Peers();
