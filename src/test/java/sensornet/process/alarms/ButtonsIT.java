@@ -60,8 +60,8 @@ class ButtonsIT {
             assertTrue(status.contains("ALARM: freezer is at -12") && status.contains("\nfreezer: -12 °C, humidity 40 %")
                     && !status.contains("acknowledged"), status);
             assertNull(await(ntfy, "Status").get("actions"), "on iOS they would replace Acknowledge");
-            await(ntfy, "The site is dark");
-            assertEquals(1, ntfy.titled("The site is dark").size());
+            // A renewal replaces the scheduled message, so a second poll may find none.
+            Await.until("one scheduled message", () -> ntfy.titled("The site is dark").size() == 1);
 
             PeerProcess.kill9(all);
             ntfy.tap(alarm, "Acknowledge");
