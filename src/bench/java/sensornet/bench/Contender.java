@@ -110,8 +110,9 @@ abstract class Contender {
 
     /** Returns the command for a program that embeds a peer of this jar. Its arguments are the peer's options. */
     List<String> program(Class<?> main, Group group, int index, List<String> flags) {
-        List<String> command = java(flags, "-Dlogback.configurationFile=bench-logback.xml", "-cp", jar + File.pathSeparator + BENCH_CLASSES,
-                main.getName());
+        // Today's jar comes last. It supplies the program's parser of times, which is not API and has another package in earlier releases.
+        String classPath = jar + File.pathSeparator + BENCH_CLASSES + File.pathSeparator + OURS.jar;
+        List<String> command = java(flags, "-Dlogback.configurationFile=bench-logback.xml", "-cp", classPath, main.getName());
         options(group, index).forEach(option -> command.add(option.equals("stdin") ? "none" : option));
         return command;
     }
