@@ -49,6 +49,17 @@ class JsonImportTest {
     }
 
     @Test
+    void braceInAStringBetweenRowsCostsNoRow() throws Exception {
+        assertThat(lines("[" + ROW + ",\"reboot {\"," + LATER_ROW + "]")).containsExactly(CELSIUS, LATER_CELSIUS);
+    }
+
+    @Test
+    void unclosedRowThatWouldHideLaterRowsIsRefusedWithItsLine() {
+        String text = "[" + ROW + ",\n{\"time\":\"2025-01-01T00:01Z\",\n" + LATER_ROW + ",\n" + LATER_ROW + "]";
+        assertThatThrownBy(() -> lines(text)).hasMessageContaining("the JSON in line 2 is not valid");
+    }
+
+    @Test
     void escapedTitlesAndNamesGiveTheSameRowsAsPlainOnes() throws Exception {
         String plain = """
                 {"channel": {"field1": "🌡 Temp (°F)"}, "feeds": [{"time": "2025-01-01T00:00Z", "sensor": "Küche🌡", "field1": 14}]}""";

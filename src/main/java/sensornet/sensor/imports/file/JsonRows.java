@@ -120,12 +120,16 @@ final class JsonRows {
         } catch (IllegalArgumentException e) {
             long line = pass.cursor.line();
             if (pass.skipTo('"')) { // More rows or the unit may follow, and Gson cannot continue.
-                throw new UnreadableFile("the JSON in line " + line + " is not valid: correct it, or export the file again", e);
+                throw invalid(line, e);
             }
             if (pass.depth > 0) {
                 add(line, null); // The file is cut off.
             }
         }
+    }
+
+    private static UnreadableFile invalid(long line, Exception cause) {
+        return new UnreadableFile("the JSON in line " + line + " is not valid: correct it, or export the file again", cause);
     }
 
     private void remark(String name, String value) {
@@ -173,10 +177,10 @@ final class JsonRows {
             length = 0;
         }
 
-        /** Returns false if the character does not come again. */
+        /** Returns false if the character does not come again. A brace inside a string does not count. */
         boolean skipTo(char wanted) throws IOException {
-            while (cursor.peek() >= 0 && cursor.peek() != wanted) {
-                cursor.read();
+            while (cursor.peek() >= 0 && (cursor.peek() != wanted || (wanted == '{' && isInString))) {
+                trackString(cursor.read());
             }
             restartLimit();
             return cursor.peek() >= 0;
@@ -189,8 +193,12 @@ final class JsonRows {
             try {
                 return JsonReader.next(this::read);
             } catch (IllegalArgumentException e) {
+                boolean hasSkippedAnObject = false;
                 while (depth > 0 && cursor.peek() >= 0) {
-                    read();
+                    hasSkippedAnObject |= read() == '}';
+                }
+                if (depth > 0 && hasSkippedAnObject) { // The object never ends, so all later rows would count as one damaged row.
+                    throw invalid(firstLine, e);
                 }
                 return null;
             }
@@ -217,12 +225,16 @@ final class JsonRows {
                         + " characters: export one object for each reading");
             }
             int c = cursor.read();
-            isInString ^= c == '"' && !isEscaped;
-            isInString &= c != '\n'; // A damaged row may lack its closing quote.
-            isEscaped = isInString && c == '\\' && !isEscaped;
+            trackString(c);
             depth += c == '{' && !isInString ? 1 : 0;
             depth -= c == '}' && !isInString ? 1 : 0;
             return c;
+        }
+
+        private void trackString(int c) {
+            isInString ^= c == '"' && !isEscaped;
+            isInString &= c != '\n'; // A damaged row may lack its closing quote.
+            isEscaped = isInString && c == '\\' && !isEscaped;
         }
     }
 }
