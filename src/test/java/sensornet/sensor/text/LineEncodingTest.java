@@ -24,6 +24,7 @@ import sensornet.sensor.source.SensorOptions;
 /** Lines that are not UTF-8. In their text, a backtick stands for a double quote. */
 class LineEncodingTest {
     private final List<String> refusals = new ArrayList<>();
+    private final List<String> logged = new ArrayList<>();
 
     static Stream<String> undecodableNames() {
         return Stream.of("{`name`:`Küche`,`temp`:1}", "{`sensor_id`:`Küche`,`temp`:1}", "{`Küche`:1,`Köche`:2}",
@@ -73,6 +74,12 @@ class LineEncodingTest {
     }
 
     @Test
+    void valueWithAnUndecodableUnitIsLoggedWithTheOption() throws Exception {
+        assertThat(rows("{`temp`:1,`pm25`:`12 µg/m³`}".getBytes(ISO_8859_1))).containsExactly("own|1||");
+        assertThat(logged).anySatisfy(line -> assertThat(line).contains("pm25", "--sensor-option encoding="));
+    }
+
+    @Test
     void replacementCharacterThatWasSentAsUtf8IsPartOfTheName() throws Exception {
         assertThat(rows("{`name`:`K\ufffdche`,`temp`:1}".getBytes(UTF_8))).singleElement().asString().startsWith("K-che-");
     }
@@ -94,7 +101,7 @@ class LineEncodingTest {
     /** Returns each reading as its id and its values. */
     private List<String> rows(byte[] lines, String... options) throws Exception {
         SensorOptions all = new SensorOptions(Arrays.stream(options).map(SensorOption::parse).toList());
-        StdinParser parser = new StdinParser("own", false, all, Clock.systemUTC(), new Remarks(line -> { }, line -> { }), FormerIds.NONE);
+        StdinParser parser = new StdinParser("own", false, all, Clock.systemUTC(), new Remarks(logged::add, logged::add), FormerIds.NONE);
         LinePump.Lines noting = new LinePump.Lines() {
             @Override
             public boolean parse(byte[] line, int from, int to, PayloadBuffer out) {
