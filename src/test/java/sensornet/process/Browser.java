@@ -29,6 +29,8 @@ import sensornet.base.json.JsonWriter;
 /** A real headless Chromium with one page, driven through its DevTools protocol. */
 public final class Browser implements AutoCloseable, WebSocket.Listener {
     private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome");
+    /** Even a headless browser would render these parts of its own window, which takes over half of its startup's CPU time. */
+    private static final String UNUSED_FEATURES = "WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,SpareRendererForSitePerProcess";
 
     private final Path profile;
     private final Process process;
@@ -43,6 +45,7 @@ public final class Browser implements AutoCloseable, WebSocket.Listener {
         profile = Files.createTempDirectory("browser");
         process = new ProcessBuilder(program(), "--headless", "--hide-scrollbars", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
                 "--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-dev-shm-usage",
+                "--disable-extensions", "--disable-field-trial-config", "--disable-features=" + UNUSED_FEATURES,
                 "--user-data-dir=" + profile, "--remote-debugging-port=0", "--window-size=" + width + "," + height, "about:blank")
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectErrorStream(false).start();
         try {

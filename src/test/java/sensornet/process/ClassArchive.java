@@ -6,15 +6,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import sensornet.FreePorts;
 
 /**
- * Java's archive of the classes that a peer loads (class-data sharing). The process tests start peers hundreds of times, and with the
- * archive a start takes two thirds of the processor time. It is made by a peer that runs for a moment, once for each build.
+ * Java's ahead-of-time cache of the classes that a peer loads. The process tests start peers and commands thousands of times, and with the
+ * cache a startup takes a third of the CPU time. It is made by a peer that runs for a moment, once for each build.
  */
 final class ClassArchive {
-    private static final Path FILE = Path.of("target", "peer-classes.jsa");
+    private static final Path FILE = Path.of("target", "peer-classes.aot").toAbsolutePath();
     private static final List<String> OPTIONS = CoverageAgent.isEnabled() ? CoverageAgent.options() : make();
 
     private ClassArchive() {
@@ -26,30 +28,45 @@ final class ClassArchive {
     }
 
     private static List<String> make() {
-        Path jar = Path.of("target", "peer.jar");
         // The test JVMs all come here at once, and one archive is enough.
         try (FileChannel turn = FileChannel.open(Path.of(FILE + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             turn.lock();
-            if (!Files.exists(FILE) || Files.getLastModifiedTime(FILE).compareTo(Files.getLastModifiedTime(jar)) < 0) {
-                Path work = Files.createTempDirectory(Path.of("target"), "practice");
-                Process peer = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1", "-XX:ArchiveClassesAtExit=" + work.resolve("classes"), "-jar", jar.toString(), "--peer-id", "practice",
-                        "--group", "practice-" + ProcessHandle.current().pid(), "--join-timeout", "100ms", "--sensor-interval", "100ms",
-                        "--data-dir", work.toString(), "--log-dir", work.toString())
-                        .redirectErrorStream(true).redirectOutput(work.resolve("out").toFile()).start();
-                Await.until("it records", () -> !peer.isAlive() || Files.exists(work.resolve("practice/practice.csv")));
-                peer.destroy();
-                if (!peer.waitFor(60, TimeUnit.SECONDS)) {
-                    peer.destroyForcibly();
-                }
-                Files.move(work.resolve("classes"), FILE, StandardCopyOption.REPLACE_EXISTING);
+            if (!Files.exists(FILE) || Files.getLastModifiedTime(FILE).compareTo(Files.getLastModifiedTime(PeerProcess.JAR)) < 0) {
+                Files.move(practise(), FILE, StandardCopyOption.REPLACE_EXISTING);
             }
-            return List.of("-Xshare:auto", "-Xlog:cds*=off", "-XX:SharedArchiveFile=" + FILE);
+            // Replaying the practice run would compile code that a short process never uses.
+            return List.of("-XX:AOTCache=" + FILE, "-Xlog:aot*=off,cds*=off", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining");
         } catch (IOException e) {
             System.err.println("Peers start without an archive of their classes: " + e);
             return List.of();
         } catch (InterruptedException e) {
             throw new AssertionError("interrupted", e);
         }
+    }
+
+    /** Returns the cache that a peer writes when it exits. The peer has a key, because the classes of TLS are the slowest to load. */
+    private static Path practise() throws IOException, InterruptedException {
+        Path work = Files.createTempDirectory(FILE.getParent(), "practice");
+        Path cache = work.resolve("classes");
+        String key = work.resolve("key").toString();
+        Peers.executeHere(List.of("key", "--output", key));
+        List<String> group = List.of("--key-file", key, "--broadcast-port", "" + FreePorts.next(), "--data-dir", work.toString());
+
+        List<String> command = new ArrayList<>(Java.command("-XX:AOTCacheOutput=" + cache, "-jar", PeerProcess.JAR.toAbsolutePath().toString()));
+        command.addAll(List.of("--peer-id", "practice", "--join-timeout", "100ms", "--sensor", "mock", "--sensor-interval", "100ms"));
+        command.addAll(List.of("--keep-data", "--log-dir", work.toString()));
+        command.addAll(group);
+        Process peer = Java.withCleanEnvironment(command).redirectErrorStream(true).redirectOutput(work.resolve("out").toFile()).start();
+        try {
+            Await.until("it records", () -> !peer.isAlive() || Files.exists(work.resolve("practice/practice.csv")));
+            for (List<String> words : List.of(List.of("alarm", "add", "practice above 0"), List.of("status"), List.of("sensors"))) {
+                Peers.executeHere(Peers.with(words, group.toArray(String[]::new)));
+            }
+            peer.destroy();
+            peer.waitFor(2, TimeUnit.MINUTES);
+        } finally {
+            peer.destroyForcibly();
+        }
+        return cache;
     }
 }

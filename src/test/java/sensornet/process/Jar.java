@@ -9,6 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One of the jar's subcommands, run as a user runs it. */
 public final class Jar {
@@ -17,6 +19,20 @@ public final class Jar {
     }
 
     private Jar() {
+    }
+
+    /** Returns the whole command line, for a test that runs it in a namespace or a terminal. It works in any directory. */
+    public static String[] command(String... args) {
+        List<String> command = Java.command();
+        command.addAll(ClassArchive.options());
+        command.addAll(List.of("-jar", PeerProcess.JAR.toAbsolutePath().toString()));
+        command.addAll(List.of(args));
+        return command.toArray(String[]::new);
+    }
+
+    /** Returns what stands for {@code peer} in a shell script. */
+    public static String inShell() {
+        return Stream.of(command()).map(word -> "'" + word.replace("'", "'\\''") + "'").collect(Collectors.joining(" "));
     }
 
     /** A process of its own, not waited for. */
@@ -37,9 +53,7 @@ public final class Jar {
         }
         command.addAll(program);
         command.addAll(Arrays.asList(args));
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().keySet().removeIf(k -> k.startsWith("PEER_") || k.startsWith("JAVA_")
-                || k.startsWith("JDK_JAVA") || k.equals("_JAVA_OPTIONS"));
+        ProcessBuilder builder = Java.withCleanEnvironment(command);
         builder.environment().putAll(environment);
         try {
             return builder.start();

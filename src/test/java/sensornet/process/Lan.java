@@ -76,8 +76,8 @@ public final class Lan implements AutoCloseable {
 
     /** Runs a class of the tests on that host; fails the test if it does not end with exit code 0. */
     public void run(int host, Class<?> program, String... args) {
-        List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", prefix + "h" + host, PeerProcess.javaCommand(), "-cp",
-                System.getProperty("java.class.path"), program.getName()));
+        List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", prefix + "h" + host));
+        all.addAll(Java.command("-cp", System.getProperty("java.class.path"), program.getName()));
         all.addAll(List.of(args));
         Commands.run(all.toArray(String[]::new));
     }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,12 +34,7 @@ public final class PeerProcess {
      * @param program what Java runs
      */
     public record Launch(List<String> command, List<String> jvm, List<String> program) {
-        /** A peer of a test lives for seconds, too short for the optimising compiler to pay. The other options make its start cheaper. */
-        public static final Launch PLAIN = new Launch(List.of(), List.of("-Xmx64m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-                "-XX:-UsePerfData", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
-        /** Less work until it runs, for tests that start very many. */
-        public static final Launch CHEAP = new Launch(List.of(), List.of("-Xmx48m", "-Xshare:auto",
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        public static final Launch PLAIN = new Launch(List.of(), Peers.with(Java.CHEAP, "-Xmx64m"));
 
         public Launch(List<String> command, List<String> jvm) {
             this(command, jvm, List.of("-jar", JAR.toString()));
@@ -52,6 +48,11 @@ public final class PeerProcess {
         public static Launch by(String... command) {
             return new Launch(List.of(command), PLAIN.jvm);
         }
+
+        /** The current program, with additional options for Java. */
+        public static Launch with(String... jvm) {
+            return new Launch(List.of(), Peers.with(PLAIN.jvm, jvm));
+        }
     }
 
     private final String id;
@@ -62,7 +63,7 @@ public final class PeerProcess {
     private final Process process;
     private final BufferedWriter stdin;
 
-    PeerProcess(String id, Path dataDir, Path logDir, Path output, Launch launch, List<String> options) {
+    PeerProcess(String id, Path dataDir, Path logDir, Path output, Launch launch, List<String> options, Map<String, String> environment) {
         this.id = id;
         this.dataDir = dataDir;
         this.logDir = logDir;
@@ -81,10 +82,8 @@ public final class PeerProcess {
         command.addAll(List.of("--peer-id", id, "--data-dir", dataDir.toString(),
                 "--log-dir", logDir.toString()));
         command.addAll(options);
-        ProcessBuilder builder = new ProcessBuilder(command);
-        // What the developer's shell sets must not change what is tested, nor add lines to the peer's output.
-        builder.environment().keySet().removeIf(k -> k.startsWith("PEER_") || k.startsWith("JAVA_")
-                || k.startsWith("JDK_JAVA") || k.equals("_JAVA_OPTIONS"));
+        ProcessBuilder builder = Java.withCleanEnvironment(command);
+        builder.environment().putAll(environment);
         try {
             Files.createDirectories(output);
             process = builder.redirectOutput(console.toFile()).redirectError(errors.toFile()).start();

@@ -49,12 +49,28 @@ public final class Peers implements BeforeEachCallback, AfterTestExecutionCallba
     private List<String> found;
     private Path dir;
     private int broadcastPort;
+    private Map<String, String> environment = Map.of();
 
     /** For a test that people learn from: it also keeps its files if it passes, and prints where, with what it has found. */
     public static Peers forLesson() {
         Peers peers = new Peers();
         peers.found = new ArrayList<>();
         return peers;
+    }
+
+    /** For a test of disk or network errors. Under {@code .ci/run}, the system gives these peers its errors in German. */
+    public static Peers inGerman() {
+        Peers peers = new Peers();
+        String locales = System.getenv("GERMAN_LOCALES");
+        if (locales != null) {
+            peers.environment = Map.of("LOCPATH", locales, "LC_ALL", "de_DE.UTF-8", "LANGUAGE", "de");
+        }
+        return peers;
+    }
+
+    /** The variables that each peer gets. */
+    public Map<String, String> environment() {
+        return environment;
     }
 
     @Override
@@ -117,9 +133,13 @@ public final class Peers implements BeforeEachCallback, AfterTestExecutionCallba
 
     /** A command in this process, which saves a start of Java. */
     public Jar.Ended execute(List<String> words) {
+        return executeHere(with(words, "--data-dir", dir.resolve("data").toString()));
+    }
+
+    static Jar.Ended executeHere(List<String> words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
-        int code = new PeerCommand(config -> 0, print, print).execute(with(words, "--data-dir", dir.resolve("data").toString()), Map.of());
+        int code = new PeerCommand(config -> 0, print, print).execute(words, Map.of());
         return new Jar.Ended(code, out.toString(StandardCharsets.UTF_8), "");
     }
 
@@ -146,7 +166,7 @@ public final class Peers implements BeforeEachCallback, AfterTestExecutionCallba
 
     public PeerProcess startAt(Path dataDir, String id, PeerProcess.Launch launch, List<String> options) {
         Path output = dir.resolve(found != null ? "logs" : "run" + all.size());
-        PeerProcess peer = new PeerProcess(id, dataDir, output, output, launch, options);
+        PeerProcess peer = new PeerProcess(id, dataDir, output, output, launch, options, environment);
         all.add(peer);
         RUNNING.add(peer);
         return peer;
@@ -156,7 +176,7 @@ public final class Peers implements BeforeEachCallback, AfterTestExecutionCallba
         return Arrays.stream(ids).map(id -> found != null ? start(id, "--show-election") : start(id)).toList();
     }
 
-    private static List<String> with(List<String> first, String... more) {
+    static List<String> with(List<String> first, String... more) {
         return Stream.concat(first.stream(), Arrays.stream(more)).toList();
     }
 

@@ -71,8 +71,7 @@ public abstract class WalkSite {
     /** A test that runs in the background has inherited that Ctrl-C is ignored. */
     public String[] peer(Lan lan, int host, String first, String command) {
         return on(lan, host, "env", "--default-signal=INT", "sh", "-ec", "cd \"$0\"; PATH=$0:$PATH; " + first
-                + " exec \"$1\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar \"$2\" " + command, etc(host).toString(),
-                PeerProcess.javaCommand(), PeerProcess.JAR.toAbsolutePath().toString());
+                + " exec " + Jar.inShell() + " " + command, etc(host).toString());
     }
 
     public void wipe(int host) throws IOException {

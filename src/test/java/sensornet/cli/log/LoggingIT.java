@@ -13,7 +13,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 import sensornet.cli.PeerCommand;
 import sensornet.process.Await;
+import sensornet.process.Java;
 import sensornet.process.WholeLog;
 
 /** In processes of their own, since a process sets up its logging once. */
@@ -291,8 +291,7 @@ class LoggingIT {
         String classes = String.join(java.io.File.pathSeparator, List.of(System.getProperty("java.class.path")
                 .split(java.io.File.pathSeparator)).stream().filter(e -> !e.endsWith("test-classes")).toList());
         Path program = Path.of("target", "logging-it");
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-Xshare:auto"));
+        List<String> command = Java.command();
         command.addAll(jvm);
         command.addAll(List.of("-cp", copyOfProgram(program) + java.io.File.pathSeparator + classes, Program.class.getName(),
                 "--peer-id", "p", "--log-dir", dir.resolve("logs").toString()));

@@ -27,6 +27,7 @@ import sensornet.FreePorts;
 import sensornet.Peer;
 import sensornet.cli.PeerCommand;
 import sensornet.process.Await;
+import sensornet.process.Java;
 
 /** A program runs the daemon twice. It is a process of its own, because a process sets up its logging only once. */
 class TwoPeersInOneProcessIT {
@@ -58,8 +59,7 @@ class TwoPeersInOneProcessIT {
 
     @BeforeEach
     void startProgram() throws IOException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        program = new ProcessBuilder(java, "-cp", absoluteClassPath(), Program.class.getName())
+        program = new ProcessBuilder(Java.command("-cp", absoluteClassPath(), Program.class.getName()))
                 .directory(dir.toFile()).redirectErrorStream(true).redirectOutput(dir.resolve("console").toFile()).start();
     }
 

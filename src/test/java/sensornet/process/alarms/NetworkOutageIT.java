@@ -15,6 +15,7 @@ import sensornet.base.json.JsonReader;
 import sensornet.process.Await;
 import sensornet.process.Browser;
 import sensornet.process.Commands;
+import sensornet.process.Jar;
 import sensornet.process.Lan;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
@@ -56,8 +57,8 @@ class NetworkOutageIT extends WalkSite {
         Peers.awaitOneGroup(hosts);
         Await.until("all have measured", () -> lan.get(1, hosts.get(0).httpAddress(), "/sensors").contains("\"matching\":3"));
         for (String rule : List.of("lab* above -15", "host * missing for 3s")) {
-            Commands.run(on(lan, 1, PeerProcess.javaCommand(), "-jar", PeerProcess.JAR.toString(), "alarm", "add", rule, "--peer",
-                    hosts.get(0).httpAddress(), "--data-dir", hosts.get(0).dataDir().toString()));
+            Commands.run(on(lan, 1, Jar.command("alarm", "add", rule, "--peer",
+                    hosts.get(0).httpAddress(), "--data-dir", hosts.get(0).dataDir().toString())));
         }
     }
 

@@ -265,10 +265,9 @@ class TrueStatementsIT {
     }
 
     private PeerProcess startInNewYork(String id) {
-        List<String> jvm = Stream.concat(PeerProcess.Launch.PLAIN.jvm().stream(), Stream.of("-Duser.timezone=America/New_York")).toList();
         Stream<String> options = Stream.of("--sensor", "stdin", "--notify", "siren=run:true", "--broadcast-port",
                 Integer.toString(peers.broadcastPort()));
-        return peers.startAt(peers.dir().resolve("data"), id, new PeerProcess.Launch(List.of(), jvm),
+        return peers.startAt(peers.dir().resolve("data"), id, PeerProcess.Launch.with("-Duser.timezone=America/New_York"),
                 Stream.concat(Peers.QUICK.stream(), options).toList());
     }
 

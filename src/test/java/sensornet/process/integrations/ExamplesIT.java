@@ -23,6 +23,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.process.Await;
 import sensornet.process.Commands;
+import sensornet.process.Java;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
 
@@ -191,9 +192,9 @@ class ExamplesIT {
         String port = "" + peers.broadcastPort();
         Files.writeString(peers.dir().resolve(example + ".java"), Files.readString(EXAMPLES.resolve(example + ".java"))
                 .replace("9999", port).replace("\"--group\"", "\"--broadcast-port\", \"" + port + "\", \"--group\""));
-        List<String> command = new ArrayList<>(List.of(PeerProcess.javaCommand(), "-XX:TieredStopAtLevel=1",
+        List<String> command = Java.command(
                 "-Dlogback.configurationFile=logback.xml", // The test classes bring a configuration of their own.
-                "-Djdbc.drivers=" + FlakyDriver.class.getName(), "-cp", String.join(File.pathSeparator, classPath), example + ".java"));
+                "-Djdbc.drivers=" + FlakyDriver.class.getName(), "-cp", String.join(File.pathSeparator, classPath), example + ".java");
         command.addAll(List.of(arguments));
         program = new ProcessBuilder(command).directory(peers.dir().toFile()).redirectErrorStream(true)
                 .redirectOutput(peers.dir().resolve("out").toFile()).start();

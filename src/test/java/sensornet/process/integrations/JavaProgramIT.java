@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import sensornet.process.Await;
 import sensornet.process.Commands;
 import sensornet.process.Jar;
+import sensornet.process.Java;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
 
@@ -32,7 +33,7 @@ import sensornet.process.Peers;
 class JavaProgramIT {
     @RegisterExtension
     final Peers peers = new Peers();
-    private final List<String> jvmOptions = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
+    private final List<String> jvmOptions = new ArrayList<>();
     private Process program;
 
     @AfterEach
@@ -88,7 +89,7 @@ class JavaProgramIT {
 
     @Test
     void afterAFullHeapAListenerContinuesWithoutAGapOrThePeerFails() throws IOException {
-        jvmOptions.addAll(List.of("-Xmx64m", "-XX:+UseSerialGC"));
+        jvmOptions.add("-Xmx64m");
         start(Files.readString(Path.of("src/test/resources/FullHeapProgram.txt")), "" + peers.broadcastPort());
         Await.until("it has a result", () -> output().contains("result: ") || !program.isAlive());
         assertThat(output()).contains("result: ");
@@ -195,7 +196,7 @@ class JavaProgramIT {
 
     private void start(String classPath, String source, List<String> arguments) throws IOException {
         Files.writeString(peers.dir().resolve("Program.java"), source);
-        List<String> command = new ArrayList<>(List.of(PeerProcess.javaCommand(), "--add-opens=java.base/java.lang=ALL-UNNAMED"));
+        List<String> command = Java.command("--add-opens=java.base/java.lang=ALL-UNNAMED");
         command.addAll(jvmOptions);
         command.addAll(List.of("-cp", classPath, "Program.java"));
         command.addAll(arguments);

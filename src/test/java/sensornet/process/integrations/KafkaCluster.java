@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Assumptions;
+import sensornet.process.Java;
 import sensornet.process.Peers;
 
 /** A real Kafka cluster, each node in a process of its own, on this machine only. */
@@ -63,10 +64,9 @@ final class KafkaCluster implements Closeable {
     void start(int node) {
         Path log = dir.resolve("kafka" + node + ".log");
         try {
-            nodes.set(node, new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
-                    "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dlogback.configurationFile=kafka-logback.xml", "-cp",
+            nodes.set(node, new ProcessBuilder(Java.command("-Xmx256m", "-Dlogback.configurationFile=kafka-logback.xml", "-cp",
                     System.getProperty("java.class.path"), KafkaNode.class.getName(), dir.resolve("kafka" + node + ".properties").toString(),
-                    dir.resolve("kafka" + node).toString(), ID).redirectErrorStream(true)
+                    dir.resolve("kafka" + node).toString(), ID)).redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -58,7 +58,7 @@ class OtherToolsIT {
         Commands.assumeWorks("curl", "--version");
         PeerProcess peer = peerWithReadings();
         String address = "127.0.0.1:" + Peers.freeTcpPort();
-        String tail = PeerProcess.javaCommand() + " -jar " + PeerProcess.JAR + " tail --peer " + peer.httpAddress();
+        String tail = Jar.inShell() + " tail --peer " + peer.httpAddress();
         String send = "bash " + save("to-influx", script("reference/integrations.md", "to-influx").replace("localhost:8086", address)
                 .replace("peer tail", tail));
         String timer = send + documented("reference/integrations.md", "sensornet /usr/local/bin/to-influx( .*)'");

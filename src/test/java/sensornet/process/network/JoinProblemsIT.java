@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.process.Await;
 import sensornet.process.Commands;
+import sensornet.process.Jar;
 import sensornet.process.Lan;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
@@ -83,7 +84,7 @@ class JoinProblemsIT {
 
     private static void addRule(PeerProcess.Launch host, PeerProcess peer, String rule) {
         List<String> command = new ArrayList<>(host.command());
-        command.addAll(List.of(PeerProcess.javaCommand(), "-jar", PeerProcess.JAR.toString(), "alarm", "add", rule));
+        command.addAll(List.of(Jar.command("alarm", "add", rule)));
         command.addAll(List.of("--peer", peer.httpAddress(), "--data-dir", peer.dataDir().toString()));
         Commands.run(command.toArray(String[]::new));
     }

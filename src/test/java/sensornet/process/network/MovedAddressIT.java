@@ -231,7 +231,7 @@ class MovedAddressIT {
     @Test
     void aNameThatIsLoopbackHereAndASeedThatIsNoNameAreSaidOnce() throws IOException {
         Path hosts = Files.writeString(peers.dir().resolve("hosts"), "127.0.0.1 localhost\n127.0.1.1 attic-pi\n");
-        PeerProcess.Launch launch = new PeerProcess.Launch(List.of(), List.of("-Xmx64m", "-Djdk.net.hosts.file=" + hosts));
+        PeerProcess.Launch launch = PeerProcess.Launch.with("-Djdk.net.hosts.file=" + hosts);
         PeerProcess peer = peers.startAt(peers.dir().resolve("data"), "p1", launch, Stream.concat(QUICK.stream(),
                 Stream.of("--bind", "attic-pi", "--broadcast-port", "" + peers.broadcastPort(), "--seed", "celar:4711",
                         "--join-timeout", "4s")).toList());

@@ -23,7 +23,7 @@ class PartitionIT {
     private static final int ROWS_APART = 200;
 
     @RegisterExtension
-    final Peers peers = new Peers();
+    final Peers peers = Peers.inGerman();
 
     private Lan lan;
     private List<PeerProcess> all;

@@ -32,7 +32,7 @@ class TlsIT {
     private static final TestCa CA = new TestCa("group");
 
     @RegisterExtension
-    final Peers peers = new Peers();
+    final Peers peers = Peers.inGerman();
 
     private PeerProcess start(Store store, String id, String... more) {
         List<String> options = new ArrayList<>(List.of("--sensor", "stdin"));
@@ -166,7 +166,7 @@ class TlsIT {
     private Jar.Ended run(String command, List<String> more) {
         List<String> args = new ArrayList<>(List.of(command, "--broadcast-port", "" + peers.broadcastPort()));
         args.addAll(more);
-        return Jar.run(args.toArray(String[]::new));
+        return Jar.runWith(peers.environment(), args.toArray(String[]::new));
     }
 
     /** As a browser without a certificate that knows the CA. */

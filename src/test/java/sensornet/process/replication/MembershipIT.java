@@ -129,7 +129,7 @@ class MembershipIT {
     void aSeedMayStandForSeveralHosts() throws IOException {
         int port = Peers.freeTcpPort();
         Path hosts = Files.writeString(peers.dir().resolve("hosts"), "127.0.0.9 all\n127.0.0.2 all\n127.0.0.3 all\n");
-        PeerProcess.Launch launch = new PeerProcess.Launch(List.of(), List.of("-Xmx64m", "-Djdk.net.hosts.file=" + hosts));
+        PeerProcess.Launch launch = PeerProcess.Launch.with("-Djdk.net.hosts.file=" + hosts);
         List<PeerProcess> two = new ArrayList<>();
         for (int i = 2; i <= 3; i++) {
             two.add(peers.startAt(peers.dir().resolve("data"), "p" + i, launch, Stream.concat(Peers.QUICK.stream(),

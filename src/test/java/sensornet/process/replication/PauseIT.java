@@ -23,7 +23,7 @@ class PauseIT {
             "--election-timeout", "1s", "--heartbeat-interval", "300ms", "--heartbeat-timeout", "1500ms");
 
     @RegisterExtension
-    final Peers peers = new Peers();
+    final Peers peers = Peers.inGerman();
 
     @Test
     void aLeaderPausedBeyondTheTimeoutComesBackWithAllItsReadings() throws IOException {

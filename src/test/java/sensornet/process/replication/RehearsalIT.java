@@ -26,8 +26,9 @@ class RehearsalIT {
     @Test
     void warmUpWaitsForTheFirstView() {
         Path loaded = peers.dir().resolve("classes");
-        List<String> jvm = List.of("-Xmx64m", "-Xlog:class+load:file=\"" + loaded + "\":uptimemillis");
-        peers.startAt(peers.dir().resolve("data"), "z", new PeerProcess.Launch(List.of(), jvm),
+        // The ahead-of-time cache would load every class at startup.
+        PeerProcess.Launch launch = PeerProcess.Launch.with("-XX:AOTMode=off", "-Xlog:class+load:file=\"" + loaded + "\":uptimemillis");
+        peers.startAt(peers.dir().resolve("data"), "z", launch,
                 List.of("--join-timeout", JOIN_TIMEOUT_MS + "ms", "--broadcast-port", "" + peers.broadcastPort()));
 
         Await.until("the warm-up has begun", () -> uptimeAtWarmUp(loaded).isPresent());

@@ -21,7 +21,7 @@ import sensornet.process.WrittenRows;
 
 class RestartIT {
     @RegisterExtension
-    final Peers peers = new Peers();
+    final Peers peers = Peers.inGerman();
 
     @Test
     void aKilledGroupComesBackWithItsHistoryThoughOneFileIsTorn() throws IOException {

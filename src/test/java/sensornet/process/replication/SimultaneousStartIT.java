@@ -26,7 +26,7 @@ class SimultaneousStartIT {
     @RepeatedTest(8)
     void fivePeersBecomeOneGroup() throws IOException {
         List<PeerProcess> five = Stream.of("p1", "p2", "p3", "p4", "p5").map(id -> peers.startAt(
-                peers.dir().resolve("data"), id, PeerProcess.Launch.CHEAP, Stream.concat(Peers.QUICK.stream(),
+                peers.dir().resolve("data"), id, PeerProcess.Launch.PLAIN, Stream.concat(Peers.QUICK.stream(),
                         Stream.of("--sensor", "stdin", "--broadcast-port", "" + peers.broadcastPort())).toList())).toList();
         // Taken before there is any group: they must get through all that follows.
         for (PeerProcess p : five) {

@@ -225,8 +225,8 @@ class BluetoothIT {
 
     private TerminalSession addSensor() throws IOException {
         return new TerminalSession(peers.dir(), "unshare", "--map-root-user", "--mount", "sh", "-ec",
-                "cd \"$0\"; mount --bind class /sys/class; PATH=$0/bin:$PATH; exec \"$1\" -jar \"$2\" setup --no-start --config-dir etc",
-                peers.dir().toAbsolutePath().toString(), PeerProcess.javaCommand(), PeerProcess.JAR.toAbsolutePath().toString())
+                "cd \"$0\"; mount --bind class /sys/class; PATH=$0/bin:$PATH; exec " + Jar.inShell() + " setup --no-start --config-dir etc",
+                peers.dir().toAbsolutePath().toString())
                 .answer("What do you want to do", "1").answer("Sensors to record", "");
     }
 

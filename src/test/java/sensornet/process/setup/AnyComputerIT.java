@@ -21,6 +21,7 @@ import sensornet.Peer;
 import sensornet.base.host.SystemFailure;
 import sensornet.cli.PeerCommand;
 import sensornet.process.Commands;
+import sensornet.process.Jar;
 import sensornet.process.Lan;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
@@ -52,7 +53,7 @@ class AnyComputerIT {
             drop(lan, hook, "ip daddr 127.255.255.255");
             PeerProcess first = start("a", lan.host(1));
             Peers.awaitOneGroup(List.of(first, start("b", lan.host(1))));
-            String status = Commands.output(on(lan, PeerProcess.javaCommand(), "-jar", PeerProcess.JAR.toString(), "status"));
+            String status = Commands.output(on(lan, Jar.command("status")));
             assertTrue(status.contains("2 members"), status);
             assertFalse(first.logged("cannot broadcast") || first.logged("cannot find each other"));
             assertTrue(first.logged("--show-election") && first.logged("Rows go to " + peers.dir().resolve("data/a").toAbsolutePath()));
@@ -76,8 +77,7 @@ class AnyComputerIT {
 
     @Test
     void literalQuotesInACommandLineArgumentAreNotStripped() {
-        String said = Commands.output("sh", "-c", "! \"$@\"", "sh", PeerProcess.javaCommand(), "-jar", PeerProcess.JAR.toString(),
-                "verify", "'attic'");
+        String said = Commands.output("sh", "-c", "! " + Jar.inShell() + " verify \"$0\"", "'attic'");
         assertTrue(said.contains("no directory 'attic'"), said);
     }
 

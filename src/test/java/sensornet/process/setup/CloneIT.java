@@ -89,8 +89,8 @@ class CloneIT {
 
     private TerminalSession setupOnTerminal(String card) throws IOException {
         Commands.assumeWorks("python3", "--version");
-        return new TerminalSession(peers.dir(), PeerProcess.javaCommand(), "-jar", PeerProcess.JAR.toAbsolutePath().toString(), "setup",
-                "--no-start", "--config-dir", card(card).toString(), "--peer-id", "lab4");
+        return new TerminalSession(peers.dir(),
+                Jar.command("setup", "--no-start", "--config-dir", card(card).toString(), "--peer-id", "lab4"));
     }
 
     @Test

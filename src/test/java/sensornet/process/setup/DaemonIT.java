@@ -14,6 +14,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import sensornet.process.Java;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
 import sensornet.process.Streams;
@@ -89,9 +90,9 @@ class DaemonIT {
     /** Otherwise systemd would take it for a clean stop, and not start the peer again. */
     @Test
     void aPeerThatHasLostAThreadLeavesAndEndsWithCodeOne(@TempDir Path dir) throws Exception {
-        Process peer = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
+        Process peer = new ProcessBuilder(Java.command("-cp",
                 System.getProperty("java.class.path"), LostThread.class.getName(), dir.resolve("a_log.txt").toString(), "--peer-id", "a", "--group",
-                "lost", "--join-timeout", "1ms", "--data-dir", dir.toString(), "--log-dir", dir.toString())
+                "lost", "--join-timeout", "1ms", "--data-dir", dir.toString(), "--log-dir", dir.toString()))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(dir.resolve("err").toFile()).start();
         try {
             assertTrue(peer.waitFor(60, TimeUnit.SECONDS), "it ends");

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sensornet.FreePorts;
 import sensornet.process.Await;
+import sensornet.process.Jar;
 
 /** Peers without {@code --peer-id}, in one data directory. */
 class NamelessPeerIT {
@@ -45,9 +46,8 @@ class NamelessPeerIT {
     }
 
     private Process start(String... options) throws IOException {
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx64m",
-                "-jar", Path.of("target", "peer.jar").toAbsolutePath().toString(), "--join-timeout", "100ms",
-                "--broadcast-port", "" + broadcastPort, "--http-port", "off"));
+        List<String> command = new ArrayList<>(List.of(Jar.command("--join-timeout", "100ms",
+                "--broadcast-port", "" + broadcastPort, "--http-port", "off")));
         command.addAll(List.of(options));
         if (!command.contains("--sensor")) {
             command.addAll(List.of("--sensor", "none"));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.process.Commands;
-import sensornet.process.PeerProcess;
+import sensornet.process.Jar;
 import sensornet.process.SmallDisk;
 import sensornet.process.TerminalSession;
 import sensornet.replication.store.directory.RenameMark;
@@ -70,9 +70,8 @@ class SetupDiskIT extends SetupSite {
                 + " mount -t overlay overlay -o lowerdir=/etc,upperdir=layers/upper,workdir=layers/work /etc;";
         Files.createDirectories(etc.resolve("layers"));
         Commands.assumeWorks("unshare", "--mount", "sh", "-ec", overlay, etc.toString());
-        return Commands.output("unshare", "--mount", "sh", "-ec", overlay + " rm -rf /etc/sensornet; java=$1; jar=$2; PATH=$0:$PATH;"
-                + " peer() { \"$java\" -XX:TieredStopAtLevel=1 -jar \"$jar\" \"$@\" 2>&1 || echo \"exit $?\"; }; " + script, etc.toString(),
-                PeerProcess.javaCommand(), PeerProcess.JAR.toAbsolutePath().toString());
+        return Commands.output("unshare", "--mount", "sh", "-ec", overlay + " rm -rf /etc/sensornet; PATH=$0:$PATH;"
+                + " peer() { " + Jar.inShell() + " \"$@\" 2>&1 || echo \"exit $?\"; }; " + script, etc.toString());
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.Needs;
 import sensornet.cli.setup.JoinLine;
 import sensornet.process.Commands;
+import sensornet.process.Jar;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
 import sensornet.process.TerminalSession;
@@ -46,9 +47,8 @@ abstract class SetupSite {
     }
 
     TerminalSession terminal(String command, String options) throws IOException {
-        return new TerminalSession(peers.dir(), "env", "--default-signal=INT", "sh", "-ec", "cd \"$0\"; PATH=$0:$PATH; exec \"$1\""
-                + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar \"$2\" " + command + " --config-dir \"$0\" " + options, etc.toString(),
-                PeerProcess.javaCommand(), PeerProcess.JAR.toAbsolutePath().toString());
+        return new TerminalSession(peers.dir(), "env", "--default-signal=INT", "sh", "-ec", "cd \"$0\"; PATH=$0:$PATH; exec "
+                + Jar.inShell() + " " + command + " --config-dir \"$0\" " + options, etc.toString());
     }
 
     void firstSetup(String options) throws IOException {

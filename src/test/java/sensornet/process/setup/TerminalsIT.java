@@ -123,8 +123,7 @@ class TerminalsIT {
     }
 
     private TerminalSession peer(String id, String... options) throws IOException {
-        List<String> command = new ArrayList<>(List.of(PeerProcess.javaCommand(), "-XX:TieredStopAtLevel=1", "-jar", "target/peer.jar"));
-        command.addAll(List.of("--peer-id", id, "--join-timeout", "500ms"));
+        List<String> command = new ArrayList<>(List.of(Jar.command("--peer-id", id, "--join-timeout", "500ms")));
         command.addAll(List.of(options));
         return open(command);
     }

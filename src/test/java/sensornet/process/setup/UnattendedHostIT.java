@@ -37,8 +37,8 @@ class UnattendedHostIT {
 
     /** The output of a command on the host of that peer, whatever its exit code. */
     private static String command(Lan lan, int host, PeerProcess peer, String... words) {
-        return Commands.output(Stream.of(lan.host(host).command(), List.of("sh", "-c", "\"$@\" 2>&1; true", "sh", PeerProcess.javaCommand(),
-                "-XX:TieredStopAtLevel=1", "-jar", "target/peer.jar"), List.of(words), List.of("--data-dir", peer.dataDir().toString()))
+        return Commands.output(Stream.of(lan.host(host).command(), List.of("sh", "-c", "\"$@\" 2>&1; true", "sh"),
+                List.of(Jar.command(words)), List.of("--data-dir", peer.dataDir().toString()))
                 .flatMap(List::stream).toArray(String[]::new));
     }
 

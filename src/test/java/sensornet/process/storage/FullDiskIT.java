@@ -28,7 +28,7 @@ class FullDiskIT {
     private static final int READINGS_A_SECOND = 300;
 
     @RegisterExtension
-    final Peers peers = new Peers();
+    final Peers peers = Peers.inGerman();
 
     private SmallDisk disk;
 
