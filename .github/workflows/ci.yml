@@ -4,6 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -13,18 +14,17 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  linux:
-    name: All tests on Linux
+  lint:
     # Newer AppArmor profiles reportedly stop Mosquitto from reading the tests' temporary configuration, even in a container.
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 20
     # .ci/run installs Debian's packages. The tests create network namespaces and mounts, and need an init that reaps orphans.
-    container:
-      image: debian:12
+    container: &debian
+      image: debian:13
       options: --privileged --init
     env:
-      LANG: C.UTF-8
-    steps:
+      STAGE: lint
+    steps: &stage
       # Without git, the checkout would be an archive with no history.
       - name: Install git and curl
         run: |
@@ -42,19 +42,42 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
           generate-run-shell: false
-      - run: STRICT=1 .ci/run
+      - run: LANG=C.UTF-8 STRICT=1 .ci/run "$STAGE"
       - name: Keep the logs of a failed run
         if: failure() || cancelled()
         uses: actions/upload-artifact@v7
         with:
-          name: logs-linux
+          name: logs-${{ env.STAGE }}
           retention-days: 14
           path: |
             target/*-reports
-            target/checks.log
             target/skips.txt
             target/it/**/*.txt
             target/screenshots
+
+  tests:
+    name: ${{ matrix.stage }}
+    needs: lint
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [quick, model, long, process]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container: *debian
+    env:
+      STAGE: ${{ matrix.stage }}
+    steps: *stage
+
+  release:
+    if: github.event_name == 'workflow_dispatch'
+    needs: lint
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    container: *debian
+    env:
+      STAGE: release
+    steps: *stage
 
   lessons:
     name: Lesson tests on ${{ matrix.os }}
