@@ -2,6 +2,7 @@ package sensornet.process;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Starts another JVM at the lowest cost. Most of the process tests' time goes into such startups. */
 public final class Java {
@@ -9,7 +10,7 @@ public final class Java {
      * A process of a test lives for seconds, too short for the optimising compiler to pay, or for compiling code that runs only at startup.
      * A small young generation touches fewer pages of memory.
      */
-    static final List<String> CHEAP = List.of("-XX:TieredStopAtLevel=1", "-XX:Tier3InvocationThreshold=1500",
+    private static final List<String> CHEAP = List.of("-XX:TieredStopAtLevel=1", "-XX:Tier3InvocationThreshold=1500",
             "-XX:Tier3MinInvocationThreshold=500", "-XX:Tier3CompileThreshold=8000", "-XX:+UseSerialGC", "-Xmn8m", "-XX:-UsePerfData",
             "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
 
@@ -19,9 +20,12 @@ public final class Java {
     /** Returns the command line of a JVM with these additional options and arguments. */
     public static List<String> command(String... arguments) {
         List<String> command = new ArrayList<>(List.of(PeerProcess.javaCommand()));
-        command.addAll(CHEAP);
-        command.addAll(List.of(arguments));
+        command.addAll(options(arguments));
         return command;
+    }
+
+    static List<String> options(String... additional) {
+        return Stream.concat(CHEAP.stream(), Stream.of(additional)).toList();
     }
 
     /** What the developer's shell sets must not change what is tested, nor add lines to the output. */

@@ -34,7 +34,7 @@ public final class PeerProcess {
      * @param program what Java runs
      */
     public record Launch(List<String> command, List<String> jvm, List<String> program) {
-        public static final Launch PLAIN = new Launch(List.of(), Peers.with(Java.CHEAP, "-Xmx64m"));
+        public static final Launch PLAIN = new Launch(List.of(), Java.options("-Xmx64m"));
 
         public Launch(List<String> command, List<String> jvm) {
             this(command, jvm, List.of("-jar", JAR.toString()));

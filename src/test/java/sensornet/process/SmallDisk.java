@@ -1,13 +1,13 @@
 package sensornet.process;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A file system of 2 MiB in memory that somebody else can fill, so that there is no byte left for a peer. */
 public final class SmallDisk implements AutoCloseable {
@@ -57,9 +57,13 @@ public final class SmallDisk implements AutoCloseable {
         Commands.tryToRun("umount", "-l", dir.toString());
     }
 
-    /** "No space left on device", in the system's language. */
-    public static String noSpace() {
-        return assertThrows(IOException.class, () -> Files.write(Path.of("/dev/full"), new byte[1])).getMessage();
+    /** "No space left on device", in the language of those peers. */
+    public static String noSpace(Peers peers) {
+        List<String> command = new ArrayList<>(List.of("env"));
+        peers.environment().forEach((name, value) -> command.add(name + "=" + value));
+        command.addAll(List.of("sh", "-c", "! echo byte | cat >/dev/full"));
+        String error = Commands.output(command.toArray(String[]::new));
+        return error.substring(error.lastIndexOf(": ") + 2);
     }
 
     @Override

@@ -145,9 +145,9 @@ class FullDiskIT {
         csv.assertStartsWith(without, "rows from before the return");
     }
 
-    private static void assertSaysSoAndEnds(PeerProcess peer) {
+    private void assertSaysSoAndEnds(PeerProcess peer) {
         assertEquals(1, peer.exitCode());
         assertEquals(1, peer.stderr().size(), () -> "one line on stderr: " + peer.stderr());
-        assertTrue(peer.stderr().get(0).contains(SmallDisk.noSpace()), peer.stderr().get(0));
+        assertTrue(peer.stderr().get(0).contains(SmallDisk.noSpace(peers)), peer.stderr().get(0));
     }
 }
