@@ -1,6 +1,6 @@
 #!/bin/sh
 # The benchmark: compares the product with jgroups-raft and with bare sockets, in real processes on loopback.
-#   scripts/bench.sh [--quick] [--installed] [--only CONTENDER,...] [--against RELEASE|JAR,...] [--rounds N] [--minutes N]
+#   scripts/bench.sh [--quick] [--installed] [--only CONTENDER,...] [--against LAST_RELEASE|JAR,...] [--rounds N] [--minutes N]
 #                    [--thousands N] [--flush-delay MS] [SECTION...]
 # Sections by default: throughput failover year import alarms idle start commands small restart site
 # On request: latency delay crowd history logbook
@@ -15,16 +15,20 @@ if [ ! -f "$out/classpath" ] || [ pom.xml -nt "$out/classpath" ]; then
     mvn -q -B -Pbench dependency:build-classpath -Dmdep.outputFile="$out/classpath" -Dmdep.includeScope=test \
         >"$out/build.log" 2>&1 || { cat "$out/build.log" >&2; exit 1; }
 fi
-for release in 0.4.0:09dd3bfd 0.5.0:7e3d44fa 0.6.0:bf5c5d77 0.7.0:8174245d 0.8.0:e2e67221 0.9.0:d4ffa579 0.10.0:20a222d4 0.11.0:e23fa917 0.12.0:864c15e0 0.13.0:3b1cbad2 0.14.0:67028123 0.15.0:39a03d34; do
-    version=${release%:*}
-    case " $* " in *[\ ,]"$version"[\ ,]*) ;; *) continue ;; esac
-    git show "${release#*:}:scripts/peer" >"$out/peer-$version.jar.sh"
-    [ ! -f "$out/peer-$version.jar" ] || continue
-    git archive --prefix=previous/ "${release#*:}" | tar -x -C "$out"
-    mvn -q -B -f "$out/previous" -Dmaven.test.skip package >"$out/build.log" 2>&1 || { cat "$out/build.log" >&2; exit 1; }
-    mv "$out/previous/target/peer.jar" "$out/peer-$version.jar"
-    rm -rf "$out/previous"
-done
+# Only the last release is built from the history. Any other is given as a jar.
+version=0.16.0
+commit=56f4b944
+case " $* " in
+    *[\ ,]"$version"[\ ,]*)
+        git show "$commit:scripts/peer" >"$out/peer-$version.jar.sh"
+        if [ ! -f "$out/peer-$version.jar" ]; then
+            git archive --prefix=previous/ $commit | tar -x -C "$out"
+            mvn -q -B -f "$out/previous" -Dmaven.test.skip package >"$out/build.log" 2>&1 || { cat "$out/build.log" >&2; exit 1; }
+            mv "$out/previous/target/peer.jar" "$out/peer-$version.jar"
+            rm -rf "$out/previous"
+        fi
+        ;;
+esac
 # Uses the product's jar, because another build may be writing target/classes. Compiled by javac, because Maven has no
 # third kind of sources.
 classpath="target/peer.jar:$(cat "$out/classpath")"

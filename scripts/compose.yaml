@@ -1,11 +1,11 @@
 # Three peers on one machine, with made-up readings, to try the image:
 #
-#   mvn -Pimage -Dmaven.test.skip package && docker load -i target/sensornet_0.16.0_image.tar
+#   mvn -Pimage -Dmaven.test.skip package && docker load -i target/sensornet_0.17.0_image.tar
 #   docker compose -f scripts/compose.yaml up          then open http://localhost:8081/
 #
 # These peers need no key, because their readings are mock. For several machines, see "Container image" in docs/reference/platforms.md.
 x-peer: &peer
-  image: sensornet:0.16.0
+  image: sensornet:0.17.0
   restart: unless-stopped
   environment:
     PEER_BIND: eth0

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Lets the program of a commit write the data directories in src/test/resources/releases/VERSION, and its answers beside them.
-#   scripts/store-release.sh 0.16.0 v0.16.0         all directories of that release, in about four minutes
+#   scripts/store-release.sh 0.17.0 v0.17.0         all directories of that release, in about four minutes
 #   scripts/store-release.sh 0.9.0 d4ffa579 lab     only the named scenarios
 # It needs Linux, git, cc, unshare and ntfy. The scenarios are in the test package sensornet.process.stored.
 set -eu

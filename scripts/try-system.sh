@@ -12,7 +12,7 @@
 set -euo pipefail
 
 steps=(setup options sandbox restart probe java_update hang power_cut updates no_network mains backup bluetooth upgrade)
-last_release=39a03d34
+last_release=56f4b944
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 work=$(realpath -m "${GUEST_DIR:-$root/target/guest}")
 unit=sensornet-peer@guest
