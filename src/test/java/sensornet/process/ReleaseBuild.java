@@ -18,8 +18,8 @@ import javax.tools.ToolProvider;
  * libraries of the current jar.
  */
 public final class ReleaseBuild {
-    /** Release 0.15.0, which is the only one that tests build. */
-    public static final String LAST_COMMIT = "39a03d34";
+    /** Release 0.16.0, which is the only one that tests build. */
+    public static final String LAST_COMMIT = "56f4b944";
     public static final ReleaseBuild LAST = new ReleaseBuild(LAST_COMMIT);
     private static final String LIBRARIES = "libraries.jar";
 
