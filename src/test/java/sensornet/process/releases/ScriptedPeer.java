@@ -120,7 +120,6 @@ final class ScriptedPeer {
         add("SIGTERM", "exit " + peer.exitCode());
         peer.log().stream().map(line -> line.replaceFirst("^\\S+ (\\w+) +\\[.*?]", "$1").replaceAll("\\d+", "N"))
                 .filter(line -> line.matches("\\w+ (Peer |Listening|Page|Updated|Alarm|.* skipped).*"))
-                .map(line -> line.replaceFirst("no JSON: .* character N", "no JSON")) // The parser's reason only explains.
                 .sorted().forEach(line -> add("log", line));
     }
 
