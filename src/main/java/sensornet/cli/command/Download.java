@@ -173,7 +173,7 @@ final class Download {
                     client.get(peer, "/healthz", HEALTH_TIMEOUT_MS, BUFFER);
                     return client.open(peer, path, RESPONSE_TIMEOUT_MS);
                 } catch (HttpText.StatusException e) {
-                    failure = explained(e, peer);
+                    failure = explained(e);
                     if (e.status() == 503) {
                         busy.add(peer);
                     }
@@ -187,11 +187,10 @@ final class Download {
     }
 
     /** @throws UsageException if the request itself is invalid, so that every peer would reject it */
-    private static IOException explained(HttpText.StatusException e, String peer) throws UsageException {
+    private static IOException explained(HttpText.StatusException e) throws UsageException {
         return switch (e.status()) {
             case 400 -> throw new UsageException(e.reason());
             case 414 -> throw new UsageException("the list of sensors is too long: use a pattern such as --sensor 'freezer*'");
-            case 404 -> new IOException("the peer at " + peer + " runs a release without this command: upgrade it, or use `tail`", e);
             default -> e;
         };
     }

@@ -46,8 +46,6 @@ public final class MemberFindings {
             found.add(Finding.trouble(CATCHING_UP, self, "the host does not have all of the group's rules and alarms yet",
                     "if this persists, see the logs of the hosts").meaning(self + " may not show all problems yet"));
         }
-        // A leader that runs release 0.15.0 still admits such hosts.
-        members.stream().filter(member -> member.identity().isOutdated()).forEach(member -> found.add(oldRelease(member.id())));
         if (members.size() == 1) {
             found.add(Finding.advice(ALONE, self, self + " is alone in its group, so nothing monitors your sensors if it fails",
                     joinAdvice));
@@ -104,7 +102,7 @@ public final class MemberFindings {
         return status.valueless().stream().map(sensor -> valueless(status.peer().id(), sensor, sensor.reason(), names)).toList();
     }
 
-    /** @param versions the text of {@code --version} by host, such as "peer 0.16.0 (commit 39a03d34)"; the commit does not count */
+    /** @param versions the text of {@code --version} by host, such as "peer 0.16.0 (commit 56f4b944)"; the commit does not count */
     public static List<Finding> ofVersions(Map<String, String> versions) {
         Map<String, String> hosts = new TreeMap<>();
         versions.forEach((host, version) -> hosts.merge(version.replaceAll("^peer | \\(.*", ""), host, (a, b) -> a + ", " + b));

@@ -30,12 +30,6 @@ class MemberFindingsTest {
     }
 
     @Test
-    void memberThatAnotherLeaderAdmittedIsReportedIfItsReleaseIsTooOld() {
-        Member old = new Member(new Identity("b", 0x5e4509L << 40), "127.0.0.1", 2);
-        assertEquals(List.of(MemberFindings.oldRelease("b")), troubles(List.of(SELF, old), true, true));
-    }
-
-    @Test
     void enoughHostsWithoutAQuorumAreToldToLowerItAndNotToStartOthers() {
         Member withNewDisk = new Member(Identity.drawn("b", 1), "127.0.0.1", 2);
         assertTrue(troubles(List.of(SELF, withNewDisk), false, true).get(0).remedy().contains("run them with --quorum 1"));

@@ -42,9 +42,6 @@ public record ChannelOffer(Map<String, Entry> channels) {
         for (Entry entry : channels.values()) {
             fields.put("c" + fields.size(), entry.encoded());
         }
-        // Without these fields, 0.15.0 assumes that the host neither checks its connections nor reports its faults.
-        fields.put("proves", "true");
-        fields.put("faults", "true");
         fields.put(Edit.SUMMARY, MessageText.line(host + " has the channels " + String.join(", ", channels.keySet()), 500));
         return Edit.put(KIND, host, fields);
     }

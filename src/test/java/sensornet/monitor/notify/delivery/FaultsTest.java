@@ -21,7 +21,6 @@ import sensornet.monitor.notify.delivery.ChannelSpec.Kind;
 import sensornet.monitor.notify.message.ChannelTraits;
 import sensornet.monitor.notify.message.Errand;
 import sensornet.replication.logbook.Edit;
-import sensornet.replication.logbook.LogbookEvent;
 
 /** Proofs, summaries and alarms write one state for each host and channel, and the ping, the metric and the findings read it. */
 class FaultsTest {
@@ -149,14 +148,6 @@ class FaultsTest {
         assertEquals(List.of(), troubles());
         group.run(2 * MINUTE);
         assertEquals(List.of(), group.any().logbook.all(SendFault.KIND));
-    }
-
-    /** Without these fields, a host of 0.15.0 would not wait for this host's check, and would blame it for another host's failure. */
-    @Test
-    void offerSaysThatItsHostChecksConnectionsAndReportsFaults() {
-        start(PHONE);
-        LogbookEvent offer = group.any().logbook.get(ChannelOffer.KIND, "a").orElseThrow();
-        assertEquals(List.of("true", "true"), List.of(offer.field("proves"), offer.field("faults")));
     }
 
     @Test
