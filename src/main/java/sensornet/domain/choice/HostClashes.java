@@ -16,7 +16,7 @@ import sensornet.domain.quantity.ColumnMeaning;
 /**
  * Detects that another host records a different probe under one of this host's ids, as a cloned SD card does. Each host decides only for
  * itself. The host that started later leaves the id, since the earlier one usually has the history and the calibration. If that host does
- * not leave, as with release 0.15.0, the other one does. Thread-safe.
+ * not leave, because its source is shared, the other one does. Thread-safe.
  */
 public final class HostClashes {
     private static final int MAX_SENSORS = 20_000;

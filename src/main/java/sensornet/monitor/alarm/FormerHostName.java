@@ -9,8 +9,8 @@ import sensornet.replication.logbook.Logbook;
 import sensornet.replication.logbook.LogbookEvent;
 
 /**
- * Retires the old name of a renamed host. The entry is an ordinary retirement, which hosts of 0.15.0 obey too. Its extra field says that
- * the host's sensors are still in service, and that the retirement ends if a host with the old name returns.
+ * Retires the old name of a renamed host. The entry is an ordinary retirement. Its extra field says that the host's sensors are still in
+ * service, and that the retirement ends if a host with the old name returns.
  */
 public final class FormerHostName {
     private static final String RENAMED_TO = "renamed-to";

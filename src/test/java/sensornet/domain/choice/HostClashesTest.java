@@ -47,7 +47,7 @@ class HostClashesTest {
         group.settle();
     }
 
-    /** A host that is not in {@link #hosts} has release 0.15.0. */
+    /** A host that is not in {@link #hosts} never leaves the id, like a host whose source is shared. */
     private String record(String host, long time, double value) {
         String id = hosts.containsKey(host) ? hosts.get(host).choices().clashes().idOf("fz", source) : "fz";
         ids.add(id);

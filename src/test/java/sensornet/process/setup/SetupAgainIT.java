@@ -76,7 +76,7 @@ class SetupAgainIT extends SetupSite {
         assertThat(Files.readString(loaded)).doesNotContain("hunter2");
     }
 
-    /** After a downgrade, the running peer records nothing, and the file is that of an earlier process. */
+    /** If the running peer could not record its options, the file is that of an earlier process. */
     @Test
     void serviceWithUnknownOptionsIsRestartedBySetupButNotReportedByDoctor() throws IOException {
         startHost("");

@@ -14,8 +14,7 @@ import sensornet.replication.logbook.LogbookEvent;
  * partition each side removes the other's offers, so the merged group would otherwise forget its channels and their queued messages. The
  * absent host may also be the only one with {@code dark=}.
  *
- * <p>The offer itself cannot stay. A channel that the owner removes meanwhile would then count as lost, and hosts of 0.14.0 would keep
- * using the absent host's delays.
+ * <p>The offer itself cannot stay. A channel that the owner removes meanwhile would then count as lost.
  */
 final class AbsentChannels {
     /** The logbook kind of one channel of one host. The key is the host id and the channel id, separated by a space. */

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import sensornet.base.text.MessageText;
 
 /**
- * Why a request to a notification service failed. Logic uses the reason and the task, and the text is for people. A host of 0.15.0 has only
- * the text, so the wording that {@link #parse} matches must stay.
+ * Why a request to a notification service failed. Logic uses the reason and the task, and the text is for people. The mark of a connection
+ * check has only the text, as have the stored entries of releases up to 0.15.0, so the wording that {@link #parse} matches must stay.
  *
  * @param text the error without secrets, such as "on lab1, dark=: HTTP 403, forbidden", or empty if nothing failed
  * @param task the name of the background task that failed, such as {@link #DARK}, or empty

@@ -52,7 +52,7 @@ public final class LoadedOptions {
         hashes.setProperty(BOOT, hash(""));
     }
 
-    /** Returns what the running peer has loaded, or empty if that is unknown, as with a peer of 0.15.0 or without permission. */
+    /** Returns what the running peer has loaded, or empty if that is unknown, for example without permission. */
     public static Optional<LoadedOptions> in(Path directory) {
         LoadedOptions loaded = new LoadedOptions();
         try (InputStream in = Files.newInputStream(directory.resolve(NAME))) {

@@ -30,7 +30,7 @@ public final class ImportDesk {
     public static final String CHECK = "/import/check";
     public static final String DECLARE = "/import/declare";
     public static final String ROWS = "/import/rows";
-    /** The member with the group's unit of temperatures, in every response to {@link #CHECK}. Release 0.15.0 does not send it. */
+    /** The member with the group's unit of temperatures, in every response to {@link #CHECK}. */
     public static final String UNIT = "unit";
     /** The maximum size of a request body. */
     static final int MAX_BYTES = 512 << 10;

@@ -159,9 +159,9 @@ class AbsentChannelsTest {
         return group.any().state.health(alarm -> false, group.now).get(0).darkMs();
     }
 
-    /** A host of 0.14.0 writes its offer when it returns, but leaves its remembered channels in the logbook. */
+    /** A returning host writes its offer first, and may fail before it has removed its remembered channels from the logbook. */
     @Test
-    void newOfferOfAnEarlierReleaseReplacesItsRememberedChannels() {
+    void newOfferReplacesRememberedChannelsThatWereNotRemoved() {
         start("a", 0, PHONE);
         start("b", DARK, PHONE);
         switchOffB(DAY);

@@ -17,7 +17,7 @@ class SendProblemTest {
         return SendProblem.read(name -> fields.getOrDefault(name, ""));
     }
 
-    /** These are the texts that 0.15.0 writes, without any other field. */
+    /** These are the texts that 0.15.0 has stored, without any other field. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             on a, dark=: HTTP 403, HTTP 429                                                   | DENIED       | dark=
