@@ -20,12 +20,16 @@ final class FixedNtfy implements Closeable {
 
     private final HttpServer server = HttpServer.create();
 
-    /** Waits for the port, which a test in another checkout may be using. */
     FixedNtfy() throws IOException {
+        this(true);
+    }
+
+    /** Waits for the port, which a test in another checkout may be using. */
+    private FixedNtfy(boolean hasLimit) throws IOException {
         Await.until("port " + PORT + " is free", this::tryToBind);
         server.createContext("/", exchange -> {
             try (exchange) {
-                boolean isLimited = exchange.getRequestHeaders().containsKey("Authorization");
+                boolean isLimited = hasLimit && exchange.getRequestHeaders().containsKey("Authorization");
                 if (isLimited) {
                     exchange.getResponseHeaders().add("Retry-After", "86400");
                 }
@@ -33,6 +37,11 @@ final class FixedNtfy implements Closeable {
             }
         });
         server.start();
+    }
+
+    /** Returns a server that accepts messages for {@link #LIMITED_URL} too. */
+    static FixedNtfy acceptingAll() throws IOException {
+        return new FixedNtfy(false);
     }
 
     private boolean tryToBind() {

@@ -27,14 +27,16 @@ final class Recording {
     static final Instant START = Instant.parse("2025-06-10T07:00:00Z");
 
     private final Release release;
+    private final Scenario scenario;
     private final Peers peers;
     private final PeerProcess.Launch program;
     private final WallClock clock;
     private final List<Expectation> expectations = new ArrayList<>();
     private long offsetSeconds;
 
-    Recording(Release release, PeerProcess.Launch program, Peers peers) throws IOException {
+    Recording(Release release, Scenario scenario, PeerProcess.Launch program, Peers peers) throws IOException {
         this.release = release;
+        this.scenario = scenario;
         this.program = program;
         this.peers = peers;
         Path library = WallClock.library(peers.dir());
@@ -76,7 +78,13 @@ final class Recording {
     /** Starts a host through the command {@code wrapper}, if that is not empty, and returns at once. */
     StoredHost launch(String id, List<String> wrapper, List<String> options) throws IOException {
         List<String> command = Stream.concat(wrapper.stream(), environment().stream()).toList();
-        return StoredHost.launch(peers, id, new PeerProcess.Launch(command, program.jvm(), program.program()), since("0.3.0"), options);
+        List<String> all = new ArrayList<>(options);
+        all.addAll(Peers.QUICK);
+        if (scenario.keepsData()) {
+            all.add("--keep-data");
+        }
+        PeerProcess.Launch launch = new PeerProcess.Launch(command, program.jvm(), program.program());
+        return StoredHost.launch(Site.of(peers), id, launch, since("0.3.0"), all);
     }
 
     /** Runs a command of the old release in {@link #folder}, and returns its output. */
@@ -116,7 +124,7 @@ final class Recording {
         expectations.add(new Expectation(match, question, lines));
     }
 
-    void store(Scenario scenario, String commit) throws IOException {
+    void store(String commit) throws IOException {
         Path directory = data().resolve(StoredHost.ID);
         String files = DirectoryZip.files(directory).stream().map(file -> directory.relativize(file).toString())
                 .collect(Collectors.joining(" "));

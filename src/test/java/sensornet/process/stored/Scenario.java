@@ -11,8 +11,9 @@ interface Scenario {
     Scenario IMPORTS = new ManyImports();
     Scenario LINKS = new NamedLinks();
     Scenario PAUSED = new PausedChannel();
-    List<Scenario> ALL = List.of(LAB, FIELDS, IMPORTS, LINKS, PAUSED, new Devices(), new People(), new ReportFigures(), new Unsent(),
-            new Expired(), new Sealed(), new Repaired());
+    Scenario RENAMED = new SplitAndRenamed();
+    List<Scenario> ALL = List.of(LAB, FIELDS, IMPORTS, LINKS, PAUSED, RENAMED, new Devices(), new People(), new ReportFigures(),
+            new Unsent(), new Expired(), new Sealed(), new Repaired(), new MovedProbe(), new ContinuedRun());
 
     /** Returns the name of the stored files, without their endings. */
     String name();
@@ -25,6 +26,11 @@ interface Scenario {
     /** Returns the options with which the current build opens the directory, in addition to those of every {@link StoredHost}. */
     default List<String> options() {
         return List.of();
+    }
+
+    /** Returns whether the hosts get {@code --keep-data}, both in the old release and in the current build. */
+    default boolean keepsData() {
+        return true;
     }
 
     /** Starts the servers that {@link #options} name. */

@@ -56,11 +56,11 @@ public final class StoreRelease {
     @MethodSource("scenarios")
     void store(Scenario scenario) throws IOException {
         String commit = System.getProperty("release.commit");
-        Recording recording = new Recording(release(), new ReleaseBuild(commit).launch(), peers);
+        Recording recording = new Recording(release(), scenario, new ReleaseBuild(commit).launch(), peers);
         Closeable servers = scenario.serve();
         try (servers) {
             scenario.write(recording);
         }
-        recording.store(scenario, commit);
+        recording.store(commit);
     }
 }

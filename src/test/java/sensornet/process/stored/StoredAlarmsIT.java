@@ -1,18 +1,27 @@
 package sensornet.process.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import sensornet.chaos.WallClock;
@@ -25,20 +34,38 @@ import sensornet.process.Peers;
 /** The alarms, snoozes and settings that {@link LabScenario} has left still take effect after an upgrade. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "sets a peer's clock with LD_PRELOAD")
 class StoredAlarmsIT {
+    private static final int HOSTS_AT_ONCE = 5;
+    private static Path clockLibrary;
+
     @RegisterExtension
     final Peers peers = new Peers();
 
-    static Stream<StoredDirectory> labs() {
-        return StoredDirectory.of(Scenario.LAB).filter(stored -> stored.release().isAtLeast("0.3.0"));
+    @BeforeAll
+    static void compileClockLibrary() throws IOException {
+        Commands.assumeWorks("cc", "--version");
+        clockLibrary = WallClock.library(Files.createDirectories(Path.of("target", "stored-clock").toAbsolutePath()));
     }
 
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("labs")
-    void alarmsAndSettingsStillApplyShortlyAfterTheUpgrade(StoredDirectory stored) throws IOException {
+    /** Each host spends about ten seconds waiting for its timers, so several releases are opened side by side. */
+    @Test
+    void alarmsAndSettingsStillApplyShortlyAfterTheUpgrade() throws IOException {
+        List<StoredDirectory> labs = StoredDirectory.of(Scenario.LAB).filter(stored -> stored.release().isAtLeast("0.3.0")).toList();
+        List<Executable> results = new ArrayList<>();
+        try (ExecutorService threads = Executors.newFixedThreadPool(HOSTS_AT_ONCE)) {
+            for (StoredDirectory stored : labs) {
+                Site site = Site.separate(peers, stored.release().version());
+                Future<?> result = threads.submit(() -> assertAll(stored.toString(), () -> assertLabStillApplies(stored, site)));
+                results.add(result::get);
+            }
+        }
+        assertAll(results);
+    }
+
+    private static void assertLabStillApplies(StoredDirectory stored, Site site) throws IOException {
         try (StandIn siren = new StandIn()) {
-            stored.unpack(peers);
-            List<String> options = List.of("--notify", "siren=http://" + siren.address() + "/");
-            StoredHost host = StoredHost.launch(peers, StoredHost.ID, shortlyAfter(LabScenario.NEXT_DAY), true, options).awaitReady();
+            stored.unpack(site);
+            PeerProcess.Launch launch = shortlyAfter(LabScenario.NEXT_DAY, site);
+            StoredHost host = stored.start(site, launch, "--notify", "siren=http://" + siren.address() + "/");
             assertSnoozesContinue(stored.release(), host);
             assertOpenAlarmEndsWithItsOwnId(host, siren);
             assertThat(Question.of("/alarms", ".alarms", "sensor kind state").ask(host)).contains("fz-acked | limit | acknowledged");
@@ -52,6 +79,7 @@ class StoredAlarmsIT {
             if (stored.release().isAtLeast("0.5.0")) {
                 assertRetirementCanBeUndone(host);
             }
+            host.process().destroy();
         }
     }
 
@@ -62,11 +90,12 @@ class StoredAlarmsIT {
     @ParameterizedTest(name = "{0}")
     @MethodSource("pausedChannels")
     void storedDeliveryProblemIsExplainedInAFinding(StoredDirectory stored) throws IOException {
-        stored.unpack(peers);
-        Closeable servers = stored.scenario().serve();
-        try (servers) {
-            StoredHost host = StoredHost.launch(peers, StoredHost.ID, shortlyAfter(Recording.START), true,
-                    stored.scenario().options()).awaitReady();
+        Site site = Site.of(peers);
+        stored.unpack(site);
+        // The host soon reports that it was off. If that message were refused, its finding would replace the stored one.
+        Closeable server = FixedNtfy.acceptingAll();
+        try (server) {
+            StoredHost host = stored.start(site, shortlyAfter(Recording.START, site));
             host.await("/findings", "dark=: HTTP 429");
             assertThat(Question.of("/findings", ".findings", "kind text").ask(host))
                     .contains("channel_failing | you may not be notified of a power failure");
@@ -74,10 +103,8 @@ class StoredAlarmsIT {
     }
 
     /** Snoozes and pauses last only hours, so the peer gets the clock of the day on which the directory was written. */
-    private PeerProcess.Launch shortlyAfter(Instant recorded) throws IOException {
-        Commands.assumeWorks("cc", "--version");
-        Path file = peers.dir().resolve("clock");
-        WallClock clock = new WallClock(file, WallClock.library(peers.dir()));
+    private static PeerProcess.Launch shortlyAfter(Instant recorded, Site site) throws IOException {
+        WallClock clock = new WallClock(site.data().resolve("clock"), clockLibrary);
         clock.set(Duration.between(Instant.now(), recorded.plus(Duration.ofMinutes(10))).toSeconds());
         Stream<String> variables = clock.environment().entrySet().stream().map(Object::toString);
         return PeerProcess.Launch.by(Stream.concat(Stream.of("env"), variables).toArray(String[]::new));

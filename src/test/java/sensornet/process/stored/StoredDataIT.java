@@ -4,23 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import sensornet.cli.PeerCommand;
+import sensornet.monitor.notify.StandIn;
 import sensornet.process.Await;
-import sensornet.process.Jar;
 import sensornet.process.Peers;
 import sensornet.process.Readings;
 import sensornet.process.WrittenRows;
@@ -32,6 +38,7 @@ class StoredDataIT {
     /** A peer is ready before it has read all its files, so an answer may take this long to be complete. */
     private static final Duration SETTLING = Duration.ofSeconds(20);
     private static final int MAX_EVENTS = 500;
+    private static final String STILL_VIEWS = "can still view";
 
     @RegisterExtension
     final Peers peers = new Peers();
@@ -43,7 +50,7 @@ class StoredDataIT {
     @ParameterizedTest(name = "{0}")
     @MethodSource("directories")
     void directoryOpensWithTheExpectedResultsAndRecordingContinues(StoredDirectory stored) throws IOException {
-        Path directory = stored.unpack(peers);
+        Path directory = stored.unpack(Site.of(peers));
         List<String> setAside = setAside(directory);
         List<LogbookLine> events = LogbookLine.readAll(directory);
         WrittenRows rows = WrittenRows.read(directory);
@@ -58,8 +65,15 @@ class StoredDataIT {
         }
         assertRowsRemain(rows, WrittenRows.read(directory));
         assertEquals(setAside, setAside(directory), "the files that are set aside");
-        Jar.Ended verified = Jar.run("verify", directory.toString());
-        assertEquals(0, verified.code(), verified::toString);
+        assertVerified(directory);
+    }
+
+    /** Runs the command in this process, because starting Java would take longer than the check. */
+    private static void assertVerified(Path directory) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream print = new PrintStream(output, true, StandardCharsets.UTF_8);
+        int code = new PeerCommand(config -> 0, print, print).execute(List.of("verify", directory.toString()), Map.of());
+        assertEquals(0, code, () -> output.toString(StandardCharsets.UTF_8));
     }
 
     static Stream<StoredDirectory> imports() {
@@ -87,6 +101,41 @@ class StoredDataIT {
         host.await("/links", "Anna");
         assertThat(host.postWith(tokens.get(0), "/links/whoami", "{}")).startsWith("200").contains("Anna");
         assertThat(host.postWith(tokens.get(1), "/links/whoami", "{}")).startsWith("401");
+
+        // A link of an earlier release contains the group's read-only token, which a revocation does not change.
+        String revoked = host.post("/links/remove", "{'name':'Anna'}");
+        assertEquals(!stored.release().isAtLeast("0.16.0"), revoked.contains(STILL_VIEWS), revoked);
+    }
+
+    @Test
+    void removingAPersonWhoseLinkHasTheReadOnlyTokenSaysThatSheCanStillView() throws IOException {
+        try (StandIn ntfy = new StandIn()) {
+            StoredDirectory stored = new StoredDirectory(new Release("0.15.0"), Scenario.LINKS);
+            StoredHost host = stored.open(peers, "--notify", "maria=ntfy://" + ntfy.address() + "/lab");
+            host.await("/people", "'bases':\\[[^]]");
+            host.post("/people/add", "{'name':'Anna','after':'30m'}");
+            assertThat(host.post("/people/remove", "{'name':'Anna'}")).contains(STILL_VIEWS);
+        }
+    }
+
+    static Stream<StoredDirectory> renamedHosts() {
+        return StoredDirectory.of(Scenario.RENAMED);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("renamedHosts")
+    void probesOnOneUrlKeepTheirIdsAndAFormerHostNameCanBeUsedAgain(StoredDirectory stored) throws IOException {
+        StoredHost host = stored.open(peers);
+        host.send("fridge", "{'id':'b2','temp':11}");
+        host.send("fridge", "{'id':'a1','temp':3}");
+        host.await("/readings", ",fridge-b2,11,");
+        host.await("/readings", ",fridge,3,");
+
+        // Only the retirement that a rename has caused ends when a host with that name returns.
+        assertThat(SplitAndRenamed.RETIRED.ask(host)).contains(SplitAndRenamed.FORMER_ID);
+        peers.start(SplitAndRenamed.FORMER_ID, "--notify", "run:true"); // Only a group with a channel monitors its hosts.
+        Await.until("the former name is no longer retired",
+                () -> answer(SplitAndRenamed.RETIRED, host).equals(List.of(SplitAndRenamed.OTHER_ID)));
     }
 
     private static void assertExpectations(StoredDirectory stored, StoredHost host) throws IOException {

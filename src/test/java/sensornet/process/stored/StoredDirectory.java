@@ -3,6 +3,7 @@ package sensornet.process.stored;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import sensornet.process.PeerProcess;
@@ -10,26 +11,39 @@ import sensornet.process.Peers;
 
 /** The data directory that a release wrote in a scenario. */
 record StoredDirectory(Release release, Scenario scenario) {
+    /** The host starts alone, so it need not wait for other hosts to answer. */
+    private static final List<String> TIMEOUTS = List.of("--join-timeout", "10ms", "--election-timeout", "1s",
+            "--heartbeat-interval", "500ms", "--heartbeat-timeout", "5s");
+
     /** Returns the directory of each release that should have one. A missing file makes its test fail. */
     static Stream<StoredDirectory> of(Scenario scenario) {
         return Release.stored().stream().filter(scenario::isStoredFor).map(release -> new StoredDirectory(release, scenario));
     }
 
     /** Copies the directory to where {@link #start} expects it, and returns the copy. */
-    Path unpack(Peers peers) throws IOException {
-        Path data = Files.createDirectories(peers.dir().resolve("data"));
+    Path unpack(Site site) throws IOException {
+        Path data = Files.createDirectories(site.data());
         DirectoryZip.unpack(release.archive(scenario), data);
         return data.resolve(StoredHost.ID);
     }
 
     /** Starts the current build on the copy, and waits until it is ready. */
     StoredHost start(Peers peers, String... more) throws IOException {
-        List<String> options = Stream.concat(scenario.options().stream(), Stream.of(more)).toList();
-        return StoredHost.launch(peers, StoredHost.ID, PeerProcess.Launch.PLAIN, true, options).awaitReady();
+        return start(Site.of(peers), PeerProcess.Launch.PLAIN, more);
+    }
+
+    StoredHost start(Site site, PeerProcess.Launch launch, String... more) throws IOException {
+        List<String> options = new ArrayList<>(scenario.options());
+        options.addAll(List.of(more));
+        options.addAll(TIMEOUTS);
+        if (scenario.keepsData()) {
+            options.add("--keep-data");
+        }
+        return StoredHost.launch(site, StoredHost.ID, launch, true, options).awaitReady();
     }
 
     StoredHost open(Peers peers, String... more) throws IOException {
-        unpack(peers);
+        unpack(Site.of(peers));
         return start(peers, more);
     }
 

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import sensornet.base.json.JsonReader;
 import sensornet.process.Await;
 import sensornet.process.DevicePort;
-import sensornet.process.Jar;
 import sensornet.process.PeerHttp;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
@@ -92,7 +91,7 @@ class StoredFieldsIT {
         StoredHost host = stored.open(peers);
         host.send("bed", "{'temp_bed1F':41}");
         assertThat(host.get("/findings")).contains("bed:map=temp_bed1f:temperature_f");
-        assertEquals(0, Jar.run("status", "--peer", host.process().httpAddress()).code());
+        assertEquals(0, peers.ask(host.process(), "status").code());
         host.send("bed", "{'temp_bed1F':28}");
         awaitAlarms(host, "bed");
         host.send("shed", "{'temp_bed1F':41}");

@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import sensornet.FreePorts;
 import sensornet.process.Await;
 import sensornet.process.PeerProcess;
-import sensornet.process.Peers;
 
 /** A peer of any release, used only through its standard input and HTTP. In JSON and in patterns, ' stands for a double quote. */
 final class StoredHost {
@@ -29,6 +28,8 @@ final class StoredHost {
 
     private final PeerProcess process;
     private final int devicePort;
+    /** Null until the first request. Finding the address means reading the whole log. */
+    private String httpAddress;
 
     private StoredHost(PeerProcess process, int devicePort) {
         this.process = process;
@@ -36,19 +37,18 @@ final class StoredHost {
     }
 
     /** Returns at once. The peer reads standard input, and with {@code listens} also accepts readings over HTTP. */
-    static StoredHost launch(Peers peers, String id, PeerProcess.Launch launch, boolean listens, List<String> more) throws IOException {
-        Path data = peers.dir().resolve("data");
+    static StoredHost launch(Site site, String id, PeerProcess.Launch launch, boolean listens, List<String> more) throws IOException {
+        Path data = site.data();
         int devicePort = FreePorts.next();
         List<String> options = new ArrayList<>(more);
-        options.addAll(Peers.QUICK);
-        options.addAll(List.of("--broadcast-port", "" + peers.broadcastPort(), "--keep-data", "--sensor", "stdin"));
+        options.addAll(List.of("--broadcast-port", "" + site.broadcastPort(), "--sensor", "stdin"));
         if (listens) {
             options.addAll(List.of("--sensor", "own=listen:" + devicePort));
         }
         if (Files.exists(data.resolve(KEY_FILE))) {
             options.addAll(List.of("--key-file", data.resolve(KEY_FILE).toString()));
         }
-        return new StoredHost(peers.startAt(data, id, withMoreHeap(launch), options), devicePort);
+        return new StoredHost(site.start(id, withMoreHeap(launch), options), devicePort);
     }
 
     /** The usual heap of a test's peer is too small for the wide rows of {@link Sealed}. */
@@ -131,7 +131,10 @@ final class StoredHost {
     }
 
     private HttpResponse<String> request(String token, String path, String json) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + process.httpAddress() + path))
+        if (httpAddress == null) {
+            httpAddress = process.httpAddress();
+        }
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + httpAddress + path))
                 .header("Authorization", "Bearer " + token).header("Sensornet-Author", "Maria");
         return exchange(json == null ? request : request.header("Content-Type", "application/json").POST(body(json)));
     }
