@@ -25,11 +25,9 @@ import org.junit.jupiter.api.function.Executable;
 import sensornet.base.json.JsonReader;
 import sensornet.process.Await;
 import sensornet.process.DevicePort;
-import sensornet.process.Jar;
 import sensornet.process.PeerHttp;
 import sensornet.process.PeerProcess;
 import sensornet.process.Peers;
-import sensornet.process.ReleaseBuild;
 
 /**
  * Sends the inputs of {@code lines/releases.txt} through the last release and through the present one. Every difference has to
@@ -40,6 +38,7 @@ class DifferentialIT {
     private static final Path TABLE = Path.of("src", "test", "resources", "lines", "releases.txt");
     private static final Path FILES = Path.of("src", "test", "resources", "imports", "cases");
     private static final String SAME = "== No difference.";
+    private static final String REFUSED = "== No difference: both releases refuse the import.";
     private static final String LAST = "last";
     private static final String NOW = "now";
     /** The sensor whose rows separate those of two inputs. */
@@ -67,32 +66,36 @@ class DifferentialIT {
     }
 
     @Test
-    void everyInputParsingDifferenceBetweenReleasesIsListedInTheExpectedTable() throws IOException {
+    void everyInputParsingDifferenceBetweenReleasesIsListedInTheExpectedTable() throws Exception {
         List<String> table = Files.readAllLines(TABLE);
         List<String> inputs = table.stream().filter(line -> line.startsWith(">")).toList();
         assertTrue(inputs.size() > 300, "only " + inputs.size());
         assertEquals(inputs.size(), Set.copyOf(inputs).size(), "an input comes twice");
         Map<String, Map<String, Outcome>> byRelease = new LinkedHashMap<>();
-        DevicePort old = start(LAST, ReleaseBuild.LAST.launch());
-        byRelease.put(LAST, play(old, ReleaseBuild.LAST.launch(), inputs));
-        old.peer().terminate();
-        DevicePort present = start(NOW, PeerProcess.Launch.PLAIN);
-        byRelease.put(NOW, play(present, PeerProcess.Launch.PLAIN, inputs));
+        DevicePort old = start(LAST, ReleaseProgram.last().launch());
+        DevicePort present = start(NOW, ReleaseProgram.current().launch());
+        BothReleases<Map<String, Outcome>> played = BothReleases.play(() -> play(old, ReleaseProgram.last(), inputs),
+                () -> play(present, ReleaseProgram.current(), inputs));
+        byRelease.put(LAST, played.before());
+        byRelease.put(NOW, played.now());
 
         List<String> written = new ArrayList<>();
         List<Executable> checks = new ArrayList<>();
-        boolean isSame = false;
+        String reason = "";
         for (int i = 0; i < table.size(); i++) {
             String line = table.get(i);
-            isSame = line.startsWith("==") ? line.equals(SAME) : isSame;
+            reason = line.startsWith("==") ? line : reason;
             List<String> results = line.startsWith(">") ? differences(line, byRelease, present.peer()) : List.of();
             List<String> expected = table.stream().skip(i + 1).takeWhile(next -> next.startsWith("<")).toList();
             if (line.startsWith(">")) {
-                boolean shouldAgree = isSame;
+                boolean isRefused = reason.equals(REFUSED);
+                boolean shouldAgree = isRefused || reason.equals(SAME);
                 checks.add(() -> assertEquals(expected, results, line));
-                // An import that both releases refuse, for example because its file is missing, would compare nothing.
+                // An import that both releases refuse by accident, for example because of a mistyped option, would compare nothing.
                 boolean hasRows = byRelease.values().stream().anyMatch(outcomes -> !outcomes.get(line).rows().isEmpty());
-                checks.add(() -> assertTrue(!line.startsWith("> import") || hasRows, line));
+                if (isRefused || line.startsWith("> import")) {
+                    checks.add(() -> assertEquals(!isRefused, hasRows, () -> "whether there are rows: " + line));
+                }
                 checks.add(() -> assertEquals(shouldAgree, results.isEmpty(), () -> "under the wrong reason: " + line));
             }
             written.addAll(line.startsWith("<") ? List.of() : Stream.concat(Stream.of(line), results.stream()).toList());
@@ -136,10 +139,10 @@ class DifferentialIT {
         return "s" + Integer.toHexString(input.hashCode());
     }
 
-    private Map<String, Outcome> play(DevicePort port, PeerProcess.Launch launch, List<String> inputs) {
+    private Map<String, Outcome> play(DevicePort port, ReleaseProgram program, List<String> inputs) {
         List<String> statuses = new ArrayList<>();
         for (String input : inputs) {
-            statuses.add(Stream.of(input.substring(2).replace("@", id(input)).split(" && ")).map(step -> send(port, launch, step))
+            statuses.add(Stream.of(input.substring(2).replace("@", id(input)).split(" && ")).map(step -> send(port, program, step))
                     .collect(Collectors.joining(" ")));
             assertEquals(200, port.post("/in/" + END, "{\"input\":" + statuses.size() + "}"));
         }
@@ -160,15 +163,21 @@ class DifferentialIT {
         return outcomes;
     }
 
-    private static String send(DevicePort port, PeerProcess.Launch launch, String step) {
+    private static String send(DevicePort port, ReleaseProgram program, String step) {
         List<String> words = List.of(step.split(" "));
         if (words.get(0).startsWith("/")) {
             return "" + port.post(words.get(0), step.substring(words.get(0).length() + 1).replace("\\n", "\n"));
         }
-        String subject = words.get(0).equals("import") ? FILES.resolve(words.get(1)).toString() : words.get(1);
-        return "exit " + Jar.runProgram(launch.program(), Stream.concat(Stream.of(words.get(0), subject,
+        String subject = words.get(0).equals("import") ? existingFile(words.get(1)) : words.get(1);
+        return "exit " + program.run(Stream.concat(Stream.of(words.get(0), subject,
                 "--peer", port.peer().httpAddress(), "--data-dir", port.peer().dataDir().toString()), words.stream().skip(2))
                 .toArray(String[]::new)).code();
+    }
+
+    private static String existingFile(String name) {
+        Path file = FILES.resolve(name);
+        assertTrue(Files.exists(file), () -> file + " is missing");
+        return file.toString();
     }
 
     private Row row(String json) {

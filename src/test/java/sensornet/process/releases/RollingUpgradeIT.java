@@ -17,8 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import sensornet.base.json.JsonReader;
 import sensornet.monitor.notify.StandIn;
 import sensornet.process.Await;
@@ -34,7 +32,7 @@ import sensornet.process.WrittenRows;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs signals")
 class RollingUpgradeIT {
     private static final int BATCH = 50;
-    private static final String RULE = "Freezer1 above -15";
+    private static final String RULE = "Freezer* above -15";
     /** The group's topic and Anna's. */
     private static final int PHONES = 2;
 
@@ -57,38 +55,33 @@ class RollingUpgradeIT {
         ntfy.close();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"raised", "acknowledged"})
-    void groupWithAnOpenAlarmGoesUpAndBackWithoutALostRowOrANeedlessMessage(String alarmState) throws IOException {
+    @Test
+    void groupWithOpenAlarmsGoesUpAndBackWithoutALostRowOrANeedlessMessage() throws IOException {
         PeerProcess.Launch old = ReleaseBuild.LAST.launch();
         Stream.of("p1", "p2", "p3").forEach(id -> group.add(start(id, old)));
         Peers.awaitOneGroup(group);
-        recordFreezer(-20);
+        recordFreezer("f1", -20);
+        recordFreezer("f2", -20);
         change("name", "f1", "Freezer1");
+        change("name", "f2", "Freezer2");
         change("person", "add", "Anna", "--after", "0s");
         change("alarm", "add", RULE);
         Await.until("Anna has her test message", () -> messages().size() == 1);
         expected.addAll(messages());
-        recordFreezer(-10);
-        awaitMessageOnEachPhone("Alarm");
-        if (alarmState.equals("acknowledged")) {
-            change("alarm", "ack", "Freezer1");
-            awaitMessageOnEachPhone("Acknowledged");
-        }
+        raiseAlarmsAndAcknowledgeOne(-10);
 
-        replaceEveryHost(PeerProcess.Launch.PLAIN, alarmState);
+        replaceEveryHost(PeerProcess.Launch.PLAIN);
         assertEquals(expected, messages(), "after the upgrade");
 
         // The old release must also read the entries that the current one writes.
-        endAlarm();
-        change("alarm", "add", "Freezer1 below -30");
-        recordFreezer(-35);
-        awaitMessageOnEachPhone("Alarm");
-        replaceEveryHost(old, "raised");
+        endAlarms();
+        change("alarm", "add", "Freezer* below -30");
+        raiseAlarmsAndAcknowledgeOne(-35);
+        replaceEveryHost(old);
         assertEquals(expected, messages(), "after the downgrade");
 
-        endAlarm();
-        Jar.Ended verified = Jar.runProgram(old.program(), "verify", group.get(0).dataDir().toString());
+        endAlarms();
+        Jar.Ended verified = ReleaseProgram.last().run("verify", group.get(0).dataDir().toString());
         assertEquals(0, verified.code(), verified.out() + verified.err());
     }
 
@@ -104,8 +97,20 @@ class RollingUpgradeIT {
         }
     }
 
-    private void endAlarm() throws IOException {
-        recordFreezer(-20);
+    private void raiseAlarmsAndAcknowledgeOne(int celsius) throws IOException {
+        recordFreezer("f1", celsius);
+        awaitMessageOnEachPhone("Alarm");
+        change("alarm", "ack", "Freezer1");
+        awaitMessageOnEachPhone("Acknowledged");
+        recordFreezer("f2", celsius);
+        awaitMessageOnEachPhone("Alarm");
+    }
+
+    private void endAlarms() throws IOException {
+        recordFreezer("f1", -20);
+        awaitAlarms("f2 raised");
+        awaitMessageOnEachPhone("All clear");
+        recordFreezer("f2", -20);
         awaitAlarms();
         awaitMessageOnEachPhone("All clear");
     }
@@ -125,8 +130,9 @@ class RollingUpgradeIT {
     }
 
     /** Goes from the highest id down, so that each release leads a mixed group once. */
-    private void replaceEveryHost(PeerProcess.Launch launch, String alarmState) throws IOException {
-        List<Object> alarmIds = alarms(group.get(0), "id");
+    private void replaceEveryHost(PeerProcess.Launch launch) throws IOException {
+        awaitAlarms("f1 acknowledged", "f2 raised");
+        List<String> alarmIds = alarms(group.get(0), "alarm");
         WrittenRows rows = recordOnEveryHost();
         for (int i = group.size() - 1; i >= 0; i--) {
             List<?> events = logbook(group.get(i));
@@ -137,8 +143,8 @@ class RollingUpgradeIT {
             WrittenRows before = rows;
             rows = recordOnEveryHost();
             rows.assertStartsWith(before, "the rows before the restart of " + replaced.id());
-            awaitAlarms(alarmState);
-            assertEquals(alarmIds, alarms(replaced, "id"));
+            awaitAlarms("f1 acknowledged", "f2 raised");
+            assertEquals(alarmIds, alarms(replaced, "alarm"));
         }
     }
 
@@ -178,8 +184,8 @@ class RollingUpgradeIT {
         return rows;
     }
 
-    private void recordFreezer(int celsius) throws IOException {
-        group.get(0).feed(List.of("DATA|f1|" + Instant.now() + "|" + celsius + "|||battery_mv=2900"));
+    private void recordFreezer(String id, int celsius) throws IOException {
+        group.get(0).feed(List.of("DATA|" + id + "|" + Instant.now() + "|" + celsius + "|||battery_mv=2900"));
         freezerReadings++;
         awaitRows();
     }
@@ -198,10 +204,10 @@ class RollingUpgradeIT {
                 () -> group.stream().allMatch(host -> alarms(host, "state").equals(List.of(states))));
     }
 
-    /** Returns the given JSON member of each open alarm. */
-    private static List<Object> alarms(PeerProcess host, String member) {
+    /** Returns the sensor and the given JSON member of each open alarm, sorted by sensor. */
+    private static List<String> alarms(PeerProcess host, String member) {
         List<?> open = (List<?>) ((Map<?, ?>) json(host, "/alarms")).get("alarms");
-        return open.stream().<Object>map(alarm -> ((Map<?, ?>) alarm).get(member)).toList();
+        return open.stream().map(alarm -> (Map<?, ?>) alarm).map(alarm -> alarm.get("sensor") + " " + alarm.get(member)).sorted().toList();
     }
 
     private static List<?> logbook(PeerProcess host) {

@@ -20,28 +20,32 @@ import sensornet.process.Peers;
 
 /** Uses a peer of one release as a script would, and records the {@link FixedParts} of everything that the script sees. */
 final class ScriptedPeer {
-    private final PeerProcess.Launch launch;
+    private final ReleaseProgram program;
     private final PeerProcess peer;
     private final StandIn ntfy;
     private final StandIn webhook;
     private final List<String> parts = new ArrayList<>();
 
-    private ScriptedPeer(PeerProcess.Launch launch, PeerProcess peer, StandIn ntfy, StandIn webhook) {
-        this.launch = launch;
+    private ScriptedPeer(ReleaseProgram program, PeerProcess peer, StandIn ntfy, StandIn webhook) {
+        this.program = program;
         this.peer = peer;
         this.ntfy = ntfy;
         this.webhook = webhook;
     }
 
     /** Returns the fixed parts in order, each after the name of its step. */
-    static List<String> play(Peers peers, PeerProcess.Launch launch) throws IOException {
+    static List<String> play(Peers peers, ReleaseProgram program) throws IOException {
         Path dir = Files.createTempDirectory(peers.dir(), "scripted");
         try (StandIn ntfy = new StandIn(); StandIn webhook = new StandIn()) {
             ntfy.answer(200, "{\"id\":\"a\",\"event\":\"message\"}");
             List<String> options = new ArrayList<>(Peers.QUICK);
             options.addAll(List.of("--broadcast-port", "" + Peers.freeUdpPort(), "--sensor", "stdin", "--keep-data",
                     "--notify", "phone1=ntfy://" + ntfy.address() + "/topic", "--notify", "hook1=http://" + webhook.address() + "/hook"));
-            ScriptedPeer script = new ScriptedPeer(launch, peers.startAt(dir, "host1", launch, options), ntfy, webhook);
+            PeerProcess peer;
+            synchronized (peers) { // The scripts of both releases run at once.
+                peer = peers.startAt(dir, "host1", program.launch(), options);
+            }
+            ScriptedPeer script = new ScriptedPeer(program, peer, ntfy, webhook);
             script.raiseAndEndAlarm();
             script.changeSettings();
             script.importFile(dir.resolve("logger1.csv"));
@@ -129,7 +133,7 @@ final class ScriptedPeer {
 
     private void run(Function<String, List<String>> fixedParts, String... words) {
         String dir = peer.dataDir().toString();
-        Jar.Ended ended = Jar.runProgram(launch.program(),
+        Jar.Ended ended = program.run(
                 Stream.concat(Stream.of(words), Stream.of("--peer", peer.httpAddress(), "--data-dir", dir)).toArray(String[]::new));
         String step = String.join(" ", words).replace(dir, "DIR");
         add(step, "exit " + ended.code());

@@ -1,5 +1,7 @@
 package sensornet.process.releases;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,8 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import sensornet.monitor.notify.StandIn;
-import sensornet.process.Commands;
-import sensornet.process.PeerProcess;
+import sensornet.process.Jar;
 import sensornet.process.Peers;
 
 /** Pipes answers into the setup of one release, and records what they select. It starts no peer. */
@@ -24,7 +25,7 @@ final class ScriptedSetup {
     }
 
     /** Returns, for each run, the options in peer.env, whether the key changed, and the commands that are left to the user. */
-    static List<String> play(Peers peers, PeerProcess.Launch launch) throws IOException {
+    static List<String> play(Peers peers, ReleaseProgram program) throws IOException {
         Path dir = Files.createTempDirectory(peers.dir(), "setup").toAbsolutePath();
         Files.writeString(dir.resolve("peer.env"), "PEER_DATA_DIR=" + dir.resolve("data") + "\nPEER_GROUP=lab\nPEER_BROADCAST_PORT="
                 + peers.broadcastPort() + "\nPEER_BIND=127.0.0.1\nPEER_SENSOR=f1=mock\n");
@@ -33,7 +34,7 @@ final class ScriptedSetup {
         try (StandIn server = new StandIn()) {
             for (String answers : Stream.concat(Stream.of(FIRST), MENU.stream()).toList()) {
                 String input = answers.replace("URL", "http://" + server.address()).replace('|', '\n') + '\n';
-                String screen = setup(launch, dir, input);
+                String screen = setup(program, dir, input);
                 Stream.concat(Files.readAllLines(dir.resolve("peer.env")).stream().filter(line -> !line.matches("#.*|")),
                         screen.lines().filter(line -> line.startsWith("  peer ")))
                         .map(line -> line.replace(dir.toString(), "DIR").replace(server.address(), "ADDRESS"))
@@ -47,11 +48,9 @@ final class ScriptedSetup {
     }
 
     /** Fails unless setup exits with 0. */
-    private static String setup(PeerProcess.Launch launch, Path dir, String input) {
-        List<String> command = new ArrayList<>(List.of("sh", "-c", "printf %s \"$0\" | \"$@\"", input, PeerProcess.javaCommand()));
-        command.addAll(launch.jvm());
-        command.addAll(launch.program());
-        command.addAll(List.of("setup", "--no-start", "--config-dir", dir.toString()));
-        return Commands.output(command.toArray(String[]::new));
+    private static String setup(ReleaseProgram program, Path dir, String input) throws IOException {
+        Jar.Ended ended = program.runWithInput(input, "setup", "--no-start", "--config-dir", dir.toString());
+        assertEquals(0, ended.code(), ended::toString);
+        return ended.out();
     }
 }
