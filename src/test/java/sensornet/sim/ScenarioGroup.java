@@ -1,6 +1,7 @@
 package sensornet.sim;
 
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -198,6 +199,39 @@ final class ScenarioGroup {
         guarded(() -> host(which).crash(Fault.CRASH_UNFORCED_LOST));
     }
 
+    /** As {@link #powerCut}, but the disk undoes every truncation that was not flushed, instead of a drawn part of them. */
+    void powerCutUndoingTruncations(String which) {
+        crash(which);
+        ((StoreOnDisk) host(which).disk()).undoUnflushedTruncations();
+        powerCut(which);
+    }
+
+    /** The peer restores all its rows from its CSV files, as stand-ins. */
+    void restartWithEmptyJournal(String which) {
+        crash(which);
+        Map<String, byte[]> files = host(which).disk().backup();
+        files.put("journal", new byte[0]);
+        host(which).disk().restore(files);
+        start(which);
+    }
+
+    /**
+     * Zeroes the journal's lines from the one that begins with entry {@code from} to the one that begins with entry {@code to}, and waits
+     * until the peer has reported the damage. The peer takes one reading meanwhile, because its store checks the file only after a batch.
+     */
+    void damageJournalWhileRunning(String which, int from, int to) {
+        run(6_000); // The store checks its journal at most once in five seconds.
+        StoreOnDisk disk = (StoreOnDisk) host(which).disk();
+        byte[] journal = disk.backup().get("journal");
+        String text = new String(journal, StandardCharsets.ISO_8859_1);
+        check("lines begin with the entries " + from + " and " + to, text.contains(" E " + from + " ") && text.contains(" E " + to + " "));
+        Arrays.fill(journal, text.indexOf(" E " + from + " "), text.indexOf('\n', text.indexOf(" E " + to + " ")), (byte) 0);
+        int findings = disk.findings();
+        disk.rot(journal);
+        feed(which, 1);
+        await(which + " reports the damage", () -> disk.findings() > findings);
+    }
+
     void pause(String which) {
         host(which).pause();
     }
@@ -217,6 +251,11 @@ final class ScenarioGroup {
     /** Its sensors deliver so many readings now. */
     void feed(String which, int readings) {
         guarded(() -> peer(which).feeder().offer(readings));
+    }
+
+    /** The named sensor delivers one reading to that peer now. {@link #feed} draws a sensor instead. */
+    void feedFrom(String sensor, String which) {
+        guarded(() -> peer(which).feeder().offerFrom(sensor));
     }
 
     // ---- the network

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import sensornet.FullTier;
 
@@ -14,9 +13,16 @@ import sensornet.FullTier;
 class ScenarioRepairLimitsTest {
     private static final long KEPT_MS = 60_000;
 
-    /** B's stand-ins for rows 1 to 9 become rows 31 to 39 in a merge with C. Their numbers no longer show that A has expired them. */
     @Test
     void renumberedStandInsAreRecordedAgainIfTheirOtherCopiesHaveExpired() {
+        ScenarioGroup group = partitionedGroupWithRenumberedStandIns();
+        group.sim.invariants.repairs.enable();
+        group.converge();
+        group.same(49 + 39, group.last("A"), "rows");
+    }
+
+    /** B's stand-ins for rows 1 to 9 become rows 31 to 39 in a merge with C. Their numbers no longer show that A has expired them. */
+    static ScenarioGroup partitionedGroupWithRenumberedStandIns() {
         ScenarioGroup group = ScenarioGroup.keepingFor(KEPT_MS, "A", "B", "C").withNineRows("A", "B");
         group.run(KEPT_MS / 2);
         group.split("A | B C");
@@ -24,13 +30,11 @@ class ScenarioRepairLimitsTest {
         group.awaitView("C");
         group.feed("C", 30);
         group.awaitDelivered(30, "C");
-        restartWithEmptyJournal(group, "B");
+        group.restartWithEmptyJournal("B");
         group.awaitDelivered(39, "B", "C");
         group.feed("A", 40);
         group.awaitWithin(KEPT_MS, "the first rows expire on A", () -> group.trimmed("A") == 9);
-        group.sim.invariants.repairs.enable();
-        group.converge();
-        group.same(49 + 39, group.last("A"), "rows");
+        return group;
     }
 
     /** B resubmits only the stand-ins with the counters 10 to 12. A's repair of their line gives them the counters 1 to 3. */
@@ -43,7 +47,7 @@ class ScenarioRepairLimitsTest {
         group.feed("B", 3);
         group.awaitDelivered(12, "B");
         group.run(100);
-        restartWithEmptyJournal(group, "B");
+        group.restartWithEmptyJournal("B");
         group.heal();
         group.awaitDelivered(12, "A", "B");
         group.run(100);
@@ -60,13 +64,5 @@ class ScenarioRepairLimitsTest {
         group.start("C");
         AssertionError end = assertThrows(AssertionError.class, () -> group.awaitDelivered(13, "C"));
         assertEquals(RepairLimits.OTHER_ORIGIN, assertInstanceOf(Violation.class, end.getCause()).invariant());
-    }
-
-    private static void restartWithEmptyJournal(ScenarioGroup group, String host) {
-        group.crash(host);
-        Map<String, byte[]> files = group.host(host).disk().backup();
-        files.put("journal", new byte[0]);
-        group.host(host).disk().restore(files);
-        group.start(host);
     }
 }

@@ -37,7 +37,16 @@ final class SimulatedSensor {
 
     /** Offers readings now, those first that were not taken the last time. */
     void offer(int count) {
-        List<String> readings = refused.isEmpty() ? fresh(count) : refused;
+        offer(refused.isEmpty() ? fresh(count) : refused);
+    }
+
+    /** Offers one reading of the named sensor, for a scenario whose outcome depends on which sensor is read. */
+    void offerFrom(String sensor) {
+        counter++;
+        offer(List.of(payload(sensor, sim.time.stamp(peer.host()), "")));
+    }
+
+    private void offer(List<String> readings) {
         byte[] payloads = String.join(";", readings).getBytes(StandardCharsets.UTF_8);
         boolean[] taken = new boolean[1];
         peer.call(() -> {
@@ -60,10 +69,14 @@ final class SimulatedSensor {
         for (int i = 0; i < count; i++) {
             counter++;
             int sensor = rng.below(2);
-            readings.add("DATA|" + (sim.sharesSensors ? "all" : peer.origin().id()) + "-s" + sensor + "|" + now + "|" + counter + "|"
-                    + Long.toUnsignedString(peer.origin().incarnation() & 0xffffff) + "|"
-                    + (sim.hooks.drawsAccidents() ? further.get(sensor).next(counter) : ""));
+            readings.add(payload((sim.sharesSensors ? "all" : peer.origin().id()) + "-s" + sensor, now,
+                    sim.hooks.drawsAccidents() ? further.get(sensor).next(counter) : ""));
         }
         return readings;
+    }
+
+    private String payload(String sensor, String time, String furtherQuantities) {
+        return "DATA|" + sensor + "|" + time + "|" + counter + "|" + Long.toUnsignedString(peer.origin().incarnation() & 0xffffff) + "|"
+                + furtherQuantities;
     }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 import sensornet.replication.journal.Recovered;
 import sensornet.replication.journal.StoreEvents;
 import sensornet.replication.journal.StoreOp;
@@ -34,6 +35,21 @@ final class StoreOnDisk implements SimDisk {
     void rot(String name, byte[] content) {
         disk.rot(name, content);
         newest.checkSoon();
+    }
+
+    /** A power failure in which {@link MemoryDisk} keeps the names, and loses all unflushed appends and truncations. */
+    void undoUnflushedTruncations() {
+        disk.crash(new RandomGenerator() {
+            @Override
+            public boolean nextBoolean() {
+                return true;
+            }
+
+            @Override
+            public long nextLong() {
+                return 0;
+            }
+        }, MemoryDisk.Loss.UNFORCED);
     }
 
     @Override
