@@ -15,6 +15,7 @@ import sensornet.replication.logbook.Edit;
 import sensornet.replication.logbook.Logbook;
 import sensornet.replication.logbook.Logbook.Outcome;
 import sensornet.replication.logbook.LogbookEvent;
+import sensornet.replication.logbook.LostEvents;
 import sensornet.replication.store.MemoryDisk;
 import sensornet.replication.store.logbook.LogbookFile;
 
@@ -90,6 +91,21 @@ class ScenarioLogbookDamageTest {
         group.same(List.of("kept"), group.sim.logbooks.of(group.host("B")).logbook.all("rule").stream().map(LogbookEvent::key).toList(),
                 "rules of B");
         group.sim.logbooks.finish();
+    }
+
+    /** The running peer has not noticed the blank sector, and the power fails while it appends the next event behind it. */
+    @Test
+    void blankLogbookSectorBeforeAnInterruptedWriteRaisesTheLossAlarm() {
+        group = ScenarioGroup.withLogbook(1, "A").withNineRows("A");
+        group.sim.logbooks.losses.enable();
+        edit("A", Edit.put("rule", "freezer", Map.of("text", "lost")));
+        group.powerCut("A");
+        MemoryDisk disk = group.sim.logbooks.disk(group.host("A"));
+        String blankSector = "\0".repeat((int) disk.length(LogbookFile.NAME));
+        disk.put(LogbookFile.NAME, (blankSector + "0badc0de half of an eve").getBytes(StandardCharsets.US_ASCII));
+        group.sim.logbooks.losses.damaged(group.host("A"));
+        group.start("A");
+        group.same(1, group.sim.logbooks.of(group.host("A")).logbook.all(LostEvents.KIND).size(), "loss alarms");
     }
 
     @Test
