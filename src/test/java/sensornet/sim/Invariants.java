@@ -306,7 +306,9 @@ final class Invariants {
         if (to < peer.committed()) {
             repairs.cutsRows(peer.host());
         }
-        aPrefixIsNotCut(peer, to);
+        if (!repairs.mayHaveSwappedOrigins(peer.host())) {
+            aPrefixIsNotCut(peer, to);
+        }
     }
 
     /**

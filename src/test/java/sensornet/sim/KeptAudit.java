@@ -93,7 +93,7 @@ final class KeptAudit {
         if (since != null && sim.clock.now() - since >= sim.plan.settings().electionTimeoutMs() * SimClock.MS) {
             missesItsTurn(host);
         }
-        if (sim.plan.trims()) {
+        if (sim.plan.trims() || sim.invariants.repairs.mayHaveSwappedOrigins(host)) {
             return;
         }
         BitSet unrecorded = readingsInKeptFiles(host);

@@ -45,6 +45,7 @@ final class RepairAudit {
     private final Set<SimHost> unverified = new HashSet<>();
     /** The hosts that have truncated CSV files since their last power failure. Neither a merge nor a repair flushes them. */
     private final Set<SimHost> withUnflushedCut = new HashSet<>();
+    private final Set<SimHost> withSwappedOrigins = new HashSet<>();
     private boolean isEnabled;
 
     RepairAudit(Simulation sim) {
@@ -79,6 +80,15 @@ final class RepairAudit {
     /** A host may cut rows that it has shown if it no longer vouches for them. The rows that it shows next are checked as usual. */
     boolean isUnverified(SimHost host) {
         return unverified.contains(host);
+    }
+
+    /** Lets the host fetch its whole journal again, and keep readings under a wrong origin. Only a scenario knows of such a repair. */
+    void allowSwappedOrigins(SimHost host) {
+        withSwappedOrigins.add(host);
+    }
+
+    boolean mayHaveSwappedOrigins(SimHost host) {
+        return withSwappedOrigins.contains(host);
     }
 
     void cutsRows(SimHost host) {

@@ -238,6 +238,29 @@ class ScenarioDamageTest {
         group.converge();
     }
 
+    /**
+     * B's repair swaps the origins of rows 11 and 12. The merge leaves B with row 11 as B#2, so the leader's row 12, which is the true B#2,
+     * does not continue B's journal.
+     */
+    @Test
+    void hostWhoseRepairSwappedTwoOriginsRejoinsTheGroup() {
+        ScenarioGroup group = ScenarioGroup.inDefaultMode("A", "B").withNineRows("A", "B");
+        group.sim.invariants.repairs.allowSwappedOrigins(group.host("B"));
+        group.feedFrom("door", "B");
+        group.awaitDelivered(10, "A", "B");
+        group.feedFrom("door", "A");
+        group.awaitDelivered(11, "A", "B");
+        group.cutOneWay("A", "B");
+        group.feedFrom("door", "B");
+        group.awaitJournal(12, "A");
+        group.split("A | B");
+        group.awaitDelivered(12, "A", "B");
+        group.feed("A", 5);
+        group.damageJournalWhileRunning("B", 11, 12);
+        group.converge();
+        group.same(List.of("B#1", "A#10", "B#2"), group.rows("B", 10, 12), "rows of the shared sensor");
+    }
+
     /** On all hosts at once. None stops, and the view stays. */
     private static void rotWhileRunning(ScenarioGroup group, Random random) {
         group.run(6_000);
