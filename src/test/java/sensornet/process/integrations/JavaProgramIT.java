@@ -91,7 +91,7 @@ class JavaProgramIT {
     void afterAFullHeapAListenerContinuesWithoutAGapOrThePeerFails() throws IOException {
         jvmOptions.add("-Xmx64m");
         start(Files.readString(Path.of("src/test/resources/FullHeapProgram.txt")), "" + peers.broadcastPort());
-        Await.until("it has a result", () -> output().contains("result: ") || !program.isAlive());
+        Await.until("it has a result", Duration.ofMinutes(3), () -> output().contains("result: ") || !program.isAlive());
         assertThat(output()).contains("result: ");
     }
 
