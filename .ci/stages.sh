@@ -94,7 +94,7 @@ stage_quick() { # [TEST...]
     .ci/install-tools
     prepare_german
     if (($# > 0)); then
-        "${german[@]}" mvn -B test -Dtest="$(with_commas "$@")"
+        "${german[@]}" mvn -B test -Dtest="$(with_commas "$@")" -DfailIfNoTests
         return
     fi
     "${german[@]}" mvn -B verify
