@@ -139,6 +139,7 @@ stage_model() {
 }
 
 stage_release() {
+    .ci/install-tools
     # The copy has no .git, so this tests a build from a ZIP file, in the machine's own locale.
     local copy
     copy=$(mktemp -d)
