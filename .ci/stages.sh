@@ -15,9 +15,10 @@ skipped() { # WHAT REASON
 # Prepares the command prefix "german", which gives decimal commas and translates the system's errors. -Duser.language would leave
 # those in English. Peers.inGerman reads GERMAN_LOCALES.
 prepare_german() {
+    local locale=$tools-locales/de_DE.UTF-8
     german=(env)
-    mkdir -p "$tools-locales"
-    if [[ -d $tools-locales/de_DE.UTF-8 ]] || localedef -i de_DE -f UTF-8 "$tools-locales/de_DE.UTF-8"; then
+    # A failed localedef leaves an empty directory.
+    if [[ -f $locale/LC_CTYPE ]] || { mkdir -p "$locale" && localedef -i de_DE -f UTF-8 "$locale"; }; then
         export GERMAN_LOCALES=$tools-locales
         german+=("LOCPATH=$GERMAN_LOCALES" LC_ALL=de_DE.UTF-8 LANGUAGE=de)
     fi
