@@ -6,12 +6,8 @@ import java.util.stream.Stream;
 
 /** Starts another JVM at the lowest cost. Most of the process tests' time goes into such startups. */
 public final class Java {
-    /**
-     * A process of a test lives for seconds, too short for the optimising compiler to pay, or for compiling code that runs only at startup.
-     * A small young generation touches fewer pages of memory.
-     */
-    private static final List<String> CHEAP = List.of("-XX:TieredStopAtLevel=1", "-XX:Tier3InvocationThreshold=1500",
-            "-XX:Tier3MinInvocationThreshold=500", "-XX:Tier3CompileThreshold=8000", "-XX:+UseSerialGC", "-Xmn8m", "-XX:-UsePerfData",
+    /** A test's process lives for seconds, too short for the optimising compiler. A small young generation touches fewer pages. */
+    private static final List<String> CHEAP = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmn8m", "-XX:-UsePerfData",
             "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
 
     private Java() {
