@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import sensornet.FreePorts;
@@ -52,7 +51,7 @@ final class ClassArchive {
         Peers.executeHere(List.of("key", "--output", key));
         List<String> group = List.of("--key-file", key, "--broadcast-port", "" + FreePorts.next(), "--data-dir", work.toString());
 
-        List<String> command = new ArrayList<>(Java.command("-XX:AOTCacheOutput=" + cache, "-jar", PeerProcess.JAR.toAbsolutePath().toString()));
+        List<String> command = Java.command("-XX:AOTCacheOutput=" + cache, "-jar", PeerProcess.JAR.toAbsolutePath().toString());
         command.addAll(List.of("--peer-id", "practice", "--join-timeout", "100ms", "--sensor", "mock", "--sensor-interval", "100ms"));
         command.addAll(List.of("--keep-data", "--log-dir", work.toString()));
         command.addAll(group);

@@ -135,7 +135,8 @@ class TailEndIT {
             Jar.Ended full = Jar.run("tail", "--peer", peer.httpAddress(), "--resume", resume.toString());
             assertEquals(ALL, numbers(full.out().lines().toList()));
             assertEquals(1, full.code());
-            assertTrue(full.err().strip().endsWith(resume + ".new (" + SmallDisk.noSpace(peers) + "): the next run prints the last readings again"), full.err());
+            assertTrue(full.err().strip().endsWith(resume + ".new (" + SmallDisk.noSpace(peers)
+                    + "): the next run prints the last readings again"), full.err());
             disk.makeRoom();
             assertEquals(ALL, rest(peer, resume));
             byte[] saved = Files.readAllBytes(resume);
