@@ -59,7 +59,8 @@ class HostsViewIT {
             browser.awaitText("#group-facts", "View " + view + " Leader " + winner.id() + " Heartbeat every 0.5 s Timeout 5 s");
 
             // A join uses some of the same messages, and must not replace the diagram.
-            Peers.awaitOneGroup(List.of(survivors.get(0), survivors.get(1), peers.start(leader.id())));
+            // On a busy machine, a short join timeout would make it lead a group of its own, and then merge.
+            Peers.awaitOneGroup(List.of(survivors.get(0), survivors.get(1), peers.start(leader.id(), "--join-timeout", "30s")));
             for (int i = 0; i < survivors.size(); i++) {
                 PeerProcess host = survivors.get(i);
                 openHostsView(browser, host);
