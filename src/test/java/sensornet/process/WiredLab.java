@@ -47,15 +47,10 @@ public final class WiredLab {
     }
 
     public PeerProcess start(String host, String sensor) throws IOException {
-        return start(host, sensor, PeerProcess.Launch.PLAIN);
-    }
-
-    public PeerProcess start(String host, String sensor, PeerProcess.Launch release) throws IOException {
         List<String> options = new ArrayList<>(Peers.QUICK);
         options.addAll(List.of("--broadcast-port", "" + peers.broadcastPort(), "--keep-data", "--sensor-interval=1s", "--sensor", sensor));
         options.addAll(List.of("--notify", "run:true"));
-        return peers.startAt(peers.dir().resolve("data"), host, new PeerProcess.Launch(on(host), release.jvm(), release.program()),
-                options);
+        return peers.startAt(peers.dir().resolve("data"), host, PeerProcess.Launch.by(on(host).toArray(String[]::new)), options);
     }
 
     /** Returns the prefix of a command that is to see the host's probes. */
