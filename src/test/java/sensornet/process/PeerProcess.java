@@ -75,7 +75,8 @@ public final class PeerProcess {
         List<String> command = new ArrayList<>(launch.command);
         command.add(javaCommand());
         command.addAll(launch.jvm);
-        if (launch.program.contains(JAR.toString())) {
+        // The archive also fits a class path that begins with the jar.
+        if (launch.program.stream().anyMatch(word -> word.startsWith(JAR.toString()))) {
             command.addAll(ClassArchive.options());
         }
         command.addAll(launch.program);

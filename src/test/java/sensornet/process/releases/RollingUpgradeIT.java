@@ -87,7 +87,9 @@ class RollingUpgradeIT {
 
     @Test
     void statusAdvisesOfDifferentReleasesAndExitsWithZero() throws IOException {
-        group.addAll(List.of(start("p1", PeerProcess.Launch.PLAIN), start("p2", ReleaseBuild.LAST.launch())));
+        // Building the release can take minutes, in which a running peer without readings would raise an alarm.
+        PeerProcess.Launch old = ReleaseBuild.LAST.launch();
+        group.addAll(List.of(start("p1", PeerProcess.Launch.PLAIN), start("p2", old)));
         Peers.awaitOneGroup(group);
         for (PeerProcess host : group) {
             Await.until(host.id() + " names both releases, and nothing is wrong", () -> {
