@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import sensornet.FreePorts;
 
 /**
- * Java's ahead-of-time cache of the classes that a peer loads. The process tests start peers and commands thousands of times, and with the
- * cache a startup takes a third of the CPU time. It is made by a peer that runs for a moment, once for each build.
+ * Java's ahead-of-time cache of the classes that a peer loads. The process tests start peers and commands hundreds of times, and with the
+ * cache a startup takes half of the CPU time. It is made by a peer that runs for a moment, once for each build.
  */
 final class ClassArchive {
     private static final Path FILE = Path.of("target", "peer-classes.aot").toAbsolutePath();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Starts another JVM at the lowest cost. Most of the process tests' time goes into such startups. */
+/** Starts another JVM at the lowest cost. Much of the process tests' time goes into such startups. */
 public final class Java {
     /** A test's process lives for seconds, too short for the optimising compiler. A small young generation touches fewer pages. */
     private static final List<String> CHEAP = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmn8m", "-XX:-UsePerfData",
