@@ -12,7 +12,7 @@ import sensornet.FreePorts;
 
 /**
  * Java's ahead-of-time cache of the classes that a peer loads. The process tests start peers and commands hundreds of times, and with the
- * cache a startup takes half of the CPU time. It is made by a peer that runs for a moment, once for each build.
+ * cache a startup takes about half of the CPU time. It is made by a peer that runs for a moment, once for each build.
  */
 final class ClassArchive {
     private static final Path FILE = Path.of("target", "peer-classes.aot").toAbsolutePath();
